@@ -258,3 +258,20 @@ test('the files of single clients get no verdict one by one @tools', async ({ la
   await expect(page.getByText('A history is checked only as one file.')).toBeVisible();
   await expect(page.getByText('The history is linearizable.')).toHaveCount(0);
 });
+
+test('a dropped log says how many tests failed, and histories open from its room @tools', async ({ lab, page }) => {
+  const drop = (text: string): Promise<void> =>
+    page.evaluate((content) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], 'dropped.txt'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    }, text);
+  const log = '--- PASS: TestA (1.00s)\n--- FAIL: TestB (1.00s)\n--- FAIL: TestC (1.00s)\n';
+  await lab.open('?lang=en');
+  await drop(log);
+  await expect(page.getByTestId('own-door').getByRole('heading', { level: 2 })).toHaveText('2 of 3 tests failed.');
+  await drop('C1: |-Put(term,1)-| |-Put(term,2)->ErrMaybe-|\nC2:                 |-Get(term)->ErrNoKey-|');
+  await expect(page.getByText('The history is not linearizable.').first()).toBeVisible();
+  await drop('\u001b[1m{\u001b[0m"client":1,"call":0,"return":9,"op":"get","key":"x","answer":"no-key"}');
+  await expect(page.getByTestId('history-verdict')).toHaveText('The history is linearizable.');
+});

@@ -59,3 +59,13 @@ test('a verdict says what it assumes', () => {
     premises: ['It is assumed that every key begins empty.', 'A missing key reads as "".'],
   });
 });
+
+test('a verdict says how many keys fail, and lists a contradiction that no first value explains', () => {
+  const calls = ['read [1 7]', 'write [1 1]', 'read [1 7]', 'write [2 1]', 'read [2 nil]', 'read [3 7]', 'write [4 1]'];
+  const history = judged(...calls.flatMap((call) => [`0 :invoke :${call}`, `0 \u001b[32m:ok\u001b[0m :${call}`]));
+  expect(history.text('en')).toMatchObject({
+    details: [expect.any(String), '2 of 4 keys are not linearizable.', 'For 1 more, that is unknown.'],
+    premises: [],
+  });
+  expect(history.contradiction?.culprits).toEqual([1, 2]);
+});

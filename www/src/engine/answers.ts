@@ -25,6 +25,8 @@ export interface Answers {
   /** The same for `Engine.moment`. */
   fatesOf(moment: Float64Array): FatesView | undefined;
   isTypedHistory(text: string): boolean;
+  /** The text without the colour codes of a console. */
+  withoutColours(text: string): string;
   /** Reads a history that is typed as bars. */
   judgeHistory(text: string): HistoryAnswerView;
   /** A scenario file that the core can play. */
@@ -49,6 +51,7 @@ export const loadAnswers = /* @__PURE__ */ once(async (): Promise<Answers> => {
     fates: (logs) => guard(() => wasm.fates(logs)),
     fatesOf: (moment) => guard(() => wasm.fates_of_moment(moment)),
     isTypedHistory: (text) => wasm.is_typed_history(text),
+    withoutColours: (text) => wasm.without_colours(text),
     judgeHistory: (text) => guard(() => wasm.judge_history(text)),
     complete: (file) => guard(() => wasm.with_complete_logs(file)),
   });

@@ -20,7 +20,7 @@ import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from 
 import { sayingOf, type Pass } from './intake/opened.ts';
 import { trialOf, type Trial } from './intake/trial.ts';
 import type { Program } from './program/program.ts';
-import { idsText, readingCard, readingText, type CardActions } from './intake/reading-card.ts';
+import { idsText, readingCard, readingText, readingTitle, type CardActions } from './intake/reading-card.ts';
 import './result/result.ts';
 import type { KvraftOwnResult } from './result/result.ts';
 import { roomStyles } from './room.styles.ts';
@@ -431,11 +431,15 @@ export class KvraftOwnRaft extends Translated {
     const speech = this.#speech;
     const { shown, offered, program, isWatched, keeper } = this.#intake;
     if (shown === undefined) {
-      const card = offered && readingCard(offered.evidence, this.#card, speech);
+      const reading = offered && {
+        title: readingTitle(offered.evidence, speech),
+        card: readingCard(offered.evidence, this.#card, speech),
+      };
+      const card = reading?.card;
       const wish = this.#live.wish?.saying(speech);
       if (program !== undefined || this.#isRestoring) return card;
       if (this.#isFetchingEditor) return html`<p class="muted" role="status">${speech.t('load.part')}</p>`;
-      return this.#editor ? card : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
+      return this.#editor ? card : door(reading, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
     }
     const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';
     // A result that has left the page may update once more.

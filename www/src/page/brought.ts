@@ -28,7 +28,7 @@ export async function readBrought(run: SimulatedRun, brought: string | Blob, nam
   const file = typeof brought === 'string' ? new Blob([brought]) : await unpacked(brought);
   // A string cannot hold every file. Only a record of a run is that large, and its reader names the limit.
   if (MIB_MAX << 20 < file.size) return { kind: 'evidence', file };
-  const whole = await lossyText(file);
+  const whole = await plainText(file);
   if (await isLossy(whole, file)) return { kind: kindOfLog(run, whole), file };
   const head = withLineFeeds(whole.slice(0, TYPED_MAX));
   // JSON may quote a tag.
@@ -37,7 +37,7 @@ export async function readBrought(run: SimulatedRun, brought: string | Blob, nam
       ? undefined
       : await figureIn(run, withLineFeeds(whole));
   if (figure !== undefined) return figure;
-  const slide = whole.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
+  const slide = (await isTypedHistory(whole)) ? await historySlide(head, name) : undefined;
   const { kind, text, at } = run.open.core.recognize(slide ?? whole);
   if (kind === 'history' || kind === 'evidence') return { kind, file };
   if (kind === 'lesson' || kind === 'challenge')
@@ -51,6 +51,26 @@ export async function readBrought(run: SimulatedRun, brought: string | Blob, nam
       ? { link: text, challenge }
       : { file: await fetchScenario(text), id: text, seed, revision, fragment };
   return { kind: 'run', wanted: { ...SIZE, ...source, place: placeIn({ ...options, at }) } };
+}
+
+/** The kind of a file, such as `history`; empty if it has no known kind. */
+export async function kindOf(run: SimulatedRun, file: Blob): Promise<string> {
+  try {
+    const text = await plainText(file);
+    return (await isTypedHistory(text)) ? 'history' : run.open.core.recognize(text).kind;
+  } catch {
+    return '';
+  }
+}
+
+/** The page's core knows neither colour codes nor typed bars. The answers are fetched only for a text that may have them. */
+async function plainText(file: Blob): Promise<string> {
+  const text = await lossyText(file);
+  return text.includes('\u001b') ? (await loadAnswers()).withoutColours(text) : text;
+}
+
+async function isTypedHistory(text: string): Promise<boolean> {
+  return text.length <= TYPED_MAX && BARS.test(text) && (await loadAnswers()).isTypedHistory(withLineFeeds(text));
 }
 
 /** A lesson is known by its title, and a challenge by its id. So a copy with another file name is the same one. */
@@ -100,11 +120,9 @@ function optionsIn(text: string): FigureOptions | undefined {
   return element === null ? undefined : readAttributes((name) => element.getAttribute(name)).options;
 }
 
-/** A scenario file with a history that was typed as bars, and its verdict; undefined for another text. */
-async function historySlide(history: string, title: string): Promise<string | undefined> {
-  const answers = await loadAnswers();
-  if (!answers.isTypedHistory(history)) return undefined;
-  const answer = answers.judgeHistory(history);
+/** A scenario file with a history that was typed as bars, and its verdict. */
+async function historySlide(history: string, title: string): Promise<string> {
+  const answer = (await loadAnswers()).judgeHistory(history);
   const sentences = (['en', 'zh-CN'] as const).map((language) => {
     const { verdict, details, premises } = historyText(answer, language);
     return [language, [verdict, ...details, ...premises].join(' ')] as const;

@@ -6,7 +6,7 @@ import { historyFile as en } from '../i18n/en/history-file.ts';
 import { texts } from '../i18n/texts.ts';
 import type { Language } from '../i18n/translate.ts';
 import { historyFile as zhCN } from '../i18n/zh-cn/history-file.ts';
-import { sayIn as answerIn, whyUnknown, type AnswerText } from '../plain/answer-texts.ts';
+import { failingKeys, sayIn as answerIn, whyUnknown, type AnswerText } from '../plain/answer-texts.ts';
 import { cutEnd } from '../run/letters.ts';
 
 export const sayIn = texts(en, zhCN);
@@ -44,12 +44,17 @@ export class JudgedHistory {
     const [record, say, answer] = [this.#record, sayIn({ language }), answerIn({ language })];
     const key = record.needs_initial();
     const doubt = { has_reply: record.has_reply(), needs_first_value: key, needed_first_value: record.initial() };
-    const why = { linearizable: [], illegal: [answer('history.culprits')], unknown: [whyUnknown(doubt, language)] };
+    const rulings = record.rulings();
+    const count = (ruling: number): number => rulings.filter((each) => each === ruling).length;
+    const keys = { all: rulings.length, failing: count(RULING.illegal), undecided: count(RULING.unknown) };
+    const illegal = [answer('history.culprits'), ...failingKeys(keys, language)];
+    const why = { linearizable: [], illegal, unknown: [whyUnknown(doubt, language)] };
     return {
       verdict: answer(`history.${this.verdict}`),
       details: why[this.verdict],
       premises: [
-        ...(key === undefined ? [say('file.every-key')] : []),
+        // A contradiction counts only if no first value explains it.
+        ...(key === undefined && this.verdict !== 'illegal' ? [say('file.every-key')] : []),
         ...(record.missing_reads_empty() ? [say('file.missing-key')] : []),
         ...(record.has_course_model() ? [say('file.course')] : []),
       ],

@@ -8,7 +8,6 @@ import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
-import { lossyText } from '../engine/file-text.ts';
 
 /** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
 const ENTRY = 'own-raft';
@@ -98,14 +97,8 @@ export class OwnRaftHost {
   /** The room is left only for a file that opens. */
   readonly #pass: Pass = async (content, name, isAlone = true) => {
     await this.#page.ready;
-    const kindOf = async (part: Blob): Promise<string> => {
-      try {
-        return this.#run.open.core.recognize(await lossyText(part)).kind;
-      } catch {
-        return '';
-      }
-    };
-    const kind = (await kindOf(content.slice(0, HEAD))) === 'evidence' ? '' : await kindOf(content);
+    const { kindOf } = await import('./brought.ts');
+    const kind = (await kindOf(this.#run, content.slice(0, HEAD))) === 'evidence' ? '' : await kindOf(this.#run, content);
     if (kind === '' || kind === 'evidence') return 'evidence';
     // Alone, the file of one client could pass although the whole history does not.
     if (kind === 'history' && !isAlone) return 'part';

@@ -152,7 +152,15 @@ function historyDetails(answer: HistoryAnswerView, language: Language): string[]
     return [order.length > ORDER_MAX ? say('history.long-order') : say('history.order', { calls }), ...asked];
   }
   const reads = culprits.flatMap(({ bar, could_have_seen: values, is_cut: isCut }) => legal(bar, values, isCut));
-  return [say('history.culprits'), ...reads];
+  return [say('history.culprits'), ...failingKeys(answer.keys, language), ...reads];
+}
+
+/** How many keys fail, in a history that has several. */
+export function failingKeys(keys: HistoryAnswerView['keys'], language: Language): string[] {
+  if (keys === undefined || keys.all < 2) return [];
+  const say = sayIn({ language });
+  const count = say('history.keys', { failing: keys.failing, all: keys.all });
+  return keys.undecided === 0 ? [count] : [count, say('history.keys-unknown', { count: keys.undecided })];
 }
 
 function historyPremises({ premises, needs_first_value: needed }: HistoryAnswerView, language: Language): string[] {

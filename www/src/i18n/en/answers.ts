@@ -29,6 +29,8 @@ export const answers = {
   'history.order': 'One legal order: {calls}.',
   'history.long-order': 'The numbered points give one legal order.',
   'history.culprits': 'No order explains the marked calls.',
+  'history.keys': '{failing} of {all} keys {failing, plural, one {is} other {are}} not linearizable.',
+  'history.keys-unknown': 'For {count} more, that is unknown.',
   'history.could': 'For {name}, a legal reply would be {values}.',
   'history.could-more': 'For {name}, a legal reply would be {values}, and there may be more.',
   'history.replies-unknown': 'The legal replies for {name} are unknown: the search stopped at its limit.',

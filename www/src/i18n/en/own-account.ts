@@ -8,7 +8,7 @@ export const ownAccount = {
   'drop.one-server':
     'These lines come from only one server. Drop the files of all servers together, and they become one run.',
   'drop.histories':
-    'A history is checked only as one file. If each client has its own, put all their lines into one file, or use `kvraft-lab check --join`.',
+    'A history is checked only as one file. If several files belong together, put all their lines into one file, or use `kvraft-lab check --join`.',
   'drop.bad-part': 'The files were not joined, because of {name}. {why}',
   'drop.waiting': 'Source without a run: {names}. Now drop the trace, and the source joins it.',
   'drop.stays': '{name} is still open.',

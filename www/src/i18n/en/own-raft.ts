@@ -44,6 +44,9 @@ export const ownRaft = {
   'door.teachers': 'For teachers',
   'door.teachers.note': 'Students get no solution here, only what their code did and which rule of the paper applies.',
 
+  'read.title': 'Your log',
+  'read.title.failed': '{failed} of {count, plural, one {1 test} other {{count} tests}} failed.',
+  'read.failed': 'Failed',
   'read.as': 'Read as',
   'read.any': 'free text',
   'read.lines': '{percent} % of the lines understood',

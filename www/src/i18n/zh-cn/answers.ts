@@ -31,6 +31,8 @@ export const answers: Texts<keyof typeof english> = {
   'history.order': '一种合法的顺序：{calls}。',
   'history.long-order': '带编号的点给出了一种合法的顺序。',
   'history.culprits': '没有一种顺序能解释标出的调用。',
+  'history.keys': '{all} 个键中有 {failing} 个不是线性一致的。',
+  'history.keys-unknown': '另有 {count} 个无法判断。',
   'history.could': '对于 {name}，合法的回复是 {values}。',
   'history.could-more': '对于 {name}，合法的回复是 {values}，可能还有其他回复。',
   'history.replies-unknown': '搜索达到了上限，无法确定 {name} 的合法回复。',

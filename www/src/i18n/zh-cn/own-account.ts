@@ -8,7 +8,7 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
   'drop.others': '未打开：{names}。只有每个文件各含一台服务器时，它们才会合并成一次运行。',
   'drop.one-server': '这些行只来自一台服务器。把所有服务器的文件一起拖进来，它们就会合并成一次运行。',
   'drop.histories':
-    '历史只能作为一个文件来检查。如果每个客户端各有一个文件，请把它们的所有行放进一个文件，或者使用 `kvraft-lab check --join`。',
+    '历史只能作为一个文件来检查。如果几个文件属于同一份历史，请把它们的所有行放进一个文件，或者使用 `kvraft-lab check --join`。',
   'drop.bad-part': '因为 {name}，这些文件没有合并。{why}',
   'drop.waiting': '只有源码，还没有运行记录：{names}。再拖入轨迹，源码就会加入其中。',
   'drop.stays': '{name} 仍然打开着。',

@@ -43,6 +43,9 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'door.teachers': '给教师',
   'door.teachers.note': '它不替学生写 Raft，只展示学生的代码做了什么，以及论文里的规则。',
 
+  'read.title': '你的日志',
+  'read.title.failed': '{count} 个测试中有 {failed} 个失败。',
+  'read.failed': '失败的测试',
   'read.as': '识别为',
   'read.any': '自由格式',
   'read.lines': '读懂 {percent} % 的行',

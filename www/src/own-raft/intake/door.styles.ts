@@ -97,6 +97,9 @@ export const doorStyles = css`
   .invite .buttons {
     justify-content: center;
   }
+  .tests {
+    overflow-wrap: anywhere;
+  }
   .invite h3, .found {
     font-size: var(--size-5);
     line-height: 1.25;

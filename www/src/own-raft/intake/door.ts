@@ -1,5 +1,5 @@
 /** The room without a run: how to get a trace, and where to put it. */
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { commandLine, installLink } from '../command-line.ts';
 import { sayLive } from '../feed/texts.ts';
 import { SAMPLES } from './samples.ts';
@@ -21,10 +21,17 @@ const TAP = 'go run kvraft-tap.go';
 const LOG = '003415 VOTE S3 votes for S0 in T1\n003417 VOTE S0 received vote from S3 in T1';
 const STATE = '{"e":"state","s":1,"term":2,"vote":4}';
 
-/** `card` takes the place of the drop zone; `kept` lists the runs in this browser; `wish` asks for a program. */
-export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech, wish?: string): TemplateResult {
+/** A log that was read, before its run is shown. */
+export interface Reading {
+  readonly title: string;
+  readonly card: TemplateResult;
+}
+
+/** `reading` takes the places of the welcome and of the drop zone; `kept` lists the runs in this browser; `wish` asks for a program. */
+export function door(reading: Reading | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech, wish?: string): TemplateResult {
   const { say, language } = speech;
   const linked = wish ?? linkNotice(language);
+  const lead = reading === undefined ? html`<p class="muted">${say('door.lead')}</p>` : nothing;
   const sayOfLive = sayLive(speech);
   const submit = (event: Event): void => {
     event.preventDefault();
@@ -32,8 +39,8 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
   };
   return html`<div class="door" data-testid="own-door">
     <div class="welcome">
-      <h2 tabindex="-1">${say('door.title')}</h2>
-      ${linked === undefined ? html`<p class="muted">${say('door.lead')}</p>` : html`<p><b>${linked}</b></p>`}
+      <h2 tabindex="-1">${reading?.title ?? say('door.title')}</h2>
+      ${linked === undefined ? lead : html`<p><b>${linked}</b></p>`}
     </div>
     <div class="steps" data-testid="own-steps">
       <h3>${say('door.install')}</h3>
@@ -44,7 +51,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
       ${commandLine(HUNT_COMMAND, speech)}
     </div>
     ${
-      card ??
+      reading?.card ??
       html`<div class="zone">
         <div class="lanes" aria-hidden="true">${[0, 1, 2, 3, 4].map((server) => html`<i data-name="S${server}"></i>`)}</div>
         <div class="invite">

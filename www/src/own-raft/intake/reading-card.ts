@@ -2,11 +2,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Evidence } from '../../engine/evidence.ts';
 import type { Speech } from '../speech.ts';
-import { firstFinding, mostUrgent, standing, supposesOneCluster, totals } from '../trace/summary.ts';
-import { headline } from '../finding/verdict.ts';
+import { firstFinding, hasFailed, mostUrgent, standing, supposesOneCluster, totals } from '../trace/summary.ts';
+import { headline, testName } from '../finding/verdict.ts';
 
 /** The number of lines that are quoted from a text without a run. */
 const QUOTED = 6;
+/** The number of failed tests that are named. */
+const NAMED = 6;
 
 export const hasRun = ({ runs }: Evidence): boolean => runs.some(({ servers, calls, passed, findings }) => 0 < servers + calls + findings.length || passed !== undefined);
 
@@ -26,6 +28,12 @@ export function readingText({ style, lines, understood, with_term, runs }: Evide
 /** `S1 = 8e9e05c52164694d, S2 = …`; empty if the log calls its servers by their numbers. */
 export function idsText({ ids }: Evidence, { t }: Speech): string {
   return ids.flatMap((id, at) => (id === '' ? [] : [`S${at + 1} = ${id}`])).join(t('list.comma'));
+}
+
+/** The headline above the card: how many tests have failed. */
+export function readingTitle({ runs }: Evidence, { say }: Speech): string {
+  const failed = runs.filter(hasFailed).length;
+  return failed === 0 ? say('read.title') : say('read.title.failed', { failed, count: runs.length });
 }
 
 export interface CardActions {
@@ -63,6 +71,8 @@ function understood(evidence: Evidence, speech: Speech): TemplateResult {
   const run = mostUrgent(runs);
   const finding = run && firstFinding(run);
   const promises = totals(runs);
+  const failed = [...new Set(runs.filter(hasFailed).map((each) => testName(each, speech)))];
+  const names = [...failed.slice(0, NAMED), ...(NAMED < failed.length ? ['…'] : [])];
   const judged = promises.filter((promise) => promise.standing !== 'untold').map(({ property }) => speech.judge(property));
   return html`<p><span class="muted">${say('read.as')}</span><br /><b class="as">${readingText(evidence, speech)}</b></p>
     <svg class="share" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
@@ -74,6 +84,7 @@ function understood(evidence: Evidence, speech: Speech): TemplateResult {
     ${quoted(evidence, finding?.lines ?? [])}
     ${finding === undefined && run?.complaint ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}
     <dl>
+      ${failed.length < 2 ? nothing : html`<dt>${say('read.failed')}</dt><dd class="tests">${names.join(t('list.comma'))}</dd>`}
       ${idsText(evidence, speech) === '' ? nothing : html`<dt>${say('read.ids')}</dt><dd class="mono" data-testid="own-ids">${idsText(evidence, speech)}</dd>`}
       <dt>${say('read.judged')}</dt>
       <dd>${judged.join(t('list.comma')) || say('read.judged.none')}</dd>
