@@ -4,6 +4,7 @@ use crate::harness::{CALM, Ran, Servers, wait_until};
 use crate::wire::ask;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
 use std::process::Command;
 
 const SECRET: &str = "correct-horse-battery-staple";
@@ -73,6 +74,27 @@ fn a_store_without_a_secret_keeps_its_data_and_gets_a_private_one_at_a_restart()
     assert_eq!(Ran::of(&mut client, "").ok(), "1\n");
     Ran::of(client.env("KVRAFT_SECRET", SECRET), "").fails(65, "Rename it to KVRAFT_STORE_SECRET");
     Ran::of(client.env("KVRAFT_STORE_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
+}
+
+/// `serve` of 0.2.0 made the secret and the folder, and was ended by `kill -9`.
+#[test]
+fn a_folder_of_0_2_0_opens_whole_with_its_secret() {
+    let mut servers = Servers::listed("stored-secret", 1, CALM);
+    let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/servers/store-0.2.0");
+    fs::create_dir(servers.folder.0.join("1")).expect("there is room");
+    for name in ["secret", "1/identity", "1/raft.log", "1/raft.mark", "1/snapshot-4"] {
+        let bytes = fs::read(sample.join(name).with_added_extension("bin")).expect("it is there");
+        servers.folder.write(name, bytes);
+    }
+    let header = servers.folder.read("secret");
+    servers.start_as(1, without_secret(&servers, "serve --id 1"));
+    for number in 0..20 {
+        let response = ask(servers.port(1), &format!("GET /kv/key{number}"), &[header.trim()], "");
+        assert_eq!(response.body, format!("文本 {number}"));
+    }
+    assert_eq!(Ran::of(&mut without_secret(&servers, "client list"), "").ok().lines().count(), 20);
+    assert_eq!(ask(servers.port(1), "GET /kv/key0", &[], "").gist(), "401 wrong-secret");
+    assert_eq!(servers.folder.read("secret"), header);
 }
 
 #[test]
