@@ -53,7 +53,7 @@ pub trait StateMachine: Default + Send + 'static {
     fn restore(snapshot: Self::Snapshot) -> Self;
 
     /// Converts a snapshot of any earlier version. By default, it is decoded as today's type, which must
-    /// have each field with content. To drop such fields, return `old.decode()`.
+    /// have each field that is not `None`. To drop such fields, return `old.decode()`.
     fn migrate_snapshot(old: Stored<'_>) -> Result<Self::Snapshot, String> {
         old.decode_whole()
     }

@@ -19,8 +19,6 @@ pub const CHANGED_VALUES: &str = "`Some(None)`, `Some(())` and some untagged enu
 /// A value of an extension type, which no field can have. Only a field that is ignored accepts it.
 const NO_VALUE: [u8; 3] = [0xD4, 0x7F, 0];
 
-const ZERO_128: [u8; 17] = [16, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0];
-
 /// The maximum number of names that are tested, each with one decoding. Keys of maps are names too.
 const NAMES_MAX: usize = 32;
 
@@ -35,7 +33,8 @@ pub fn encode<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u8>, Str
     is_same.then_some(bytes).ok_or_else(|| format!("it would arrive changed: {CHANGED_VALUES}"))
 }
 
-/// Decodes a value that another release may have written. It fails if `T` ignores a field with content.
+/// Decodes a value that another release may have written. It fails if `T` ignores a field with content:
+/// any value but `None`. Zero is content too, because only the writer knows what it means.
 ///
 /// Such a field is missing when the value is encoded again. So is one that `T` knows by an `alias`, or
 /// does not write. But only a field that is ignored can have any value without an effect.
@@ -106,7 +105,8 @@ fn missing_fields<'a>(sent: &'a [u8], kept: &[u8]) -> Option<BTreeMap<&'a str, V
     let mut missing = BTreeMap::<_, Vec<_>>::new();
     walk(&mut &*sent, 0, &mut |path, name, value| {
         let (is_kept, mut rest) = (paths.binary_search(&path).is_ok(), value);
-        if !is_kept && has_content(value) && skip(&mut rest).is_some() {
+        let has_content = value.first() != Some(&Marker::Null.to_u8());
+        if !is_kept && has_content && skip(&mut rest).is_some() {
             missing
                 .entry(name)
                 .or_default()
@@ -150,28 +150,6 @@ fn name_at(mut bytes: &[u8]) -> Option<(&str, &[u8])> {
 
 fn skip(rest: &mut &[u8]) -> Option<()> {
     IgnoredAny::deserialize(&mut rmp_serde::Deserializer::new(rest)).ok().map(drop)
-}
-
-/// Whether the first value is more than nil, false, zero or empty.
-fn has_content(value: &[u8]) -> bool {
-    let is_zero = |count: usize| value.iter().skip(1).take(count).all(|&byte| byte == 0);
-    !match value.first().map(|&byte| Marker::from_u8(byte)) {
-        // An integer of 128 bits is 16 bytes.
-        Some(Marker::Bin8) => is_zero(1) || value.get(1..18) == Some(&ZERO_128),
-        Some(Marker::F32) => is_zero(4),
-        Some(Marker::F64) => is_zero(8),
-        marker => matches!(
-            marker,
-            Some(
-                Marker::Null
-                    | Marker::False
-                    | Marker::FixPos(0)
-                    | Marker::FixStr(0)
-                    | Marker::FixArray(0)
-                    | Marker::FixMap(0)
-            )
-        ),
-    }
 }
 
 fn without_values(bytes: &[u8], places: &[Range<usize>]) -> Vec<u8> {

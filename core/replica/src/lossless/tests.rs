@@ -70,11 +70,22 @@ fn ordinary_values_are_sent() {
 }
 
 #[test]
-fn a_field_with_content_is_not_dropped_wherever_it_is() {
+fn an_unknown_field_is_not_dropped_wherever_it_is() {
     let by_key = |value| HashMap::from([("key".to_owned(), value)]);
     for error in [
         error_of::<Name>(&mail(true)),
         error_of::<Name>(&mail([0])),
+        error_of::<Name>(&mail(Some(0))),
+        error_of::<Name>(&mail(false)),
+        error_of::<Name>(&mail(0.0)),
+        error_of::<Name>(&mail(0_u128)),
+        error_of::<Name>(&mail("")),
+        error_of::<Name>(&mail([0; 0])),
+        error_of::<Name>(&mail(BTreeMap::<u8, u8>::new())),
+        error_of::<Name>(&mail(serde_bytes::ByteBuf::new())),
+        error_of::<Vec<Name>>(&[mail(None), mail(Some(false))]),
+        error_of::<Tagged<Name>>(&Tagged::Set(mail(0))),
+        error_of::<Flat<Name>>(&Flat { id: 1, rest: mail("") }),
         error_of::<Vec<Name>>(&[mail(0), mail(1), mail(0)]),
         error_of::<HashMap<String, Name>>(&by_key(mail("x"))),
         error_of::<BTreeMap<u8, Option<Name>>>(&BTreeMap::from([(1, mail(0.5))])),
@@ -90,7 +101,7 @@ fn a_field_with_content_is_not_dropped_wherever_it_is() {
 }
 
 #[test]
-fn a_field_that_is_empty_or_known_is_no_error() {
+fn a_field_that_is_none_or_known_is_no_error() {
     #[derive(Serialize, Deserialize)]
     struct Renamed {
         #[serde(alias = "name")]
@@ -112,19 +123,21 @@ fn a_field_that_is_empty_or_known_is_no_error() {
         #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
         mail: Option<u8>,
     }
+    #[derive(Serialize, Deserialize)]
+    struct Sparse {
+        name: String,
+        #[serde(skip_serializing_if = "String::is_empty")]
+        mail: String,
+    }
     let errors = [
         error_of::<Name>(&mail(None::<u8>)),
-        error_of::<Name>(&mail(false)),
-        error_of::<Name>(&mail(0.0)),
-        error_of::<Name>(&mail(0_u128)),
-        error_of::<Name>(&mail("")),
-        error_of::<Name>(&mail([0; 0])),
-        error_of::<Tagged<Name>>(&Tagged::Set(mail(0))),
-        error_of::<Vec<Renamed>>(&[mail(0), mail(0)]),
+        error_of::<Tagged<Name>>(&Tagged::Set(mail(None::<u8>))),
+        error_of::<Vec<Renamed>>(&[mail(None::<u8>), mail(None)]),
+        error_of::<Sparse>(&mail("")),
         error_of::<Unwritten>(&mail(1)),
         error_of::<Computed>(&mail(1)),
         error_of::<Mail<f64>>(&mail(1_u8)),
         error_of::<HashMap<String, String>>(&mail("x")),
     ];
-    assert_eq!(errors, [const { None }; 12]);
+    assert_eq!(errors, [const { None }; 8]);
 }

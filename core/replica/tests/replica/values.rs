@@ -91,7 +91,9 @@ async fn a_field_that_another_release_lacks_is_dropped_only_by_a_migration() {
     let (old, new) = (server.handle(), Handle::<Last<New>>::remote([cluster.member(1).raft], None));
     eventually(|| new.execute(New { mail: None })).await;
     eventually(|| old.execute(Old { email: Some(1) })).await;
-    assert!(is_not_done(&new.execute(New { mail: Some(2) }).await, "field `mail`"));
+    for mail in [Some(2), Some(0)] {
+        assert!(is_not_done(&new.execute(New { mail }).await, "field `mail`"));
+    }
     assert!(is_not_done(&new.query(None).await, "field `email`"));
     server.backup(&backup).await.expect("it is written");
     server.stop().await;
