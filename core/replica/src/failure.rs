@@ -13,7 +13,7 @@ pub enum Cause {
     OtherServer,
     /// The list of servers does not fit the members in the folder.
     OtherMembers,
-    /// The program applies the log differently than the one that has applied it before.
+    /// The log has commands that another program may have applied.
     OtherProgram,
     /// The log was deleted or replaced while the server ran.
     LogGone,

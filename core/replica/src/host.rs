@@ -2,6 +2,7 @@
 //! has its own, and decides when each job runs and each frame arrives.
 
 use crate::inbox::Incoming;
+use crate::program::Program;
 use crate::service::Service;
 use crate::wire::Frame;
 use kvraft_engine::raft::BugSet;
@@ -32,6 +33,9 @@ pub trait Host<S: Service>: Send {
 
     /// The time since 1970.
     fn microseconds(&self) -> u64;
+
+    /// None if any program may apply the commands of another.
+    fn program(&self) -> Option<Program>;
 
     /// The simulation plants bugs in Raft to test its judges.
     fn bugs(&self) -> BugSet {

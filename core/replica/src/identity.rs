@@ -16,7 +16,7 @@ use crate::disk::folder::Folder;
 use crate::disk::load::Loaded;
 use crate::disk::log_file::Content;
 use crate::disk::mark::MARK;
-use crate::disk::{self, LOG};
+use crate::disk::{self, LOG, last_program};
 use crate::failure::Cause;
 use crate::members::{Member, ids, spell};
 use crate::options::Options;
@@ -355,7 +355,8 @@ impl Identity {
 
 /// Empties the folder of a blank server, so that a server with another id can have it.
 pub fn give_up(folder: &dyn Folder) {
-    let _ = [MARK, FILE, LOG].into_iter().try_for_each(|name| folder.remove(name));
+    let _ =
+        [MARK, FILE, LOG, last_program::FILE].into_iter().try_for_each(|name| folder.remove(name));
 }
 
 #[cfg(test)]

@@ -77,6 +77,9 @@ mod error;
 
 mod watch;
 
+#[doc(hidden)]
+pub mod program;
+
 mod host;
 
 #[doc(hidden)]

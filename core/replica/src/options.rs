@@ -9,6 +9,7 @@ use std::time::Duration;
 /// The options of a server.
 #[derive(Clone)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub struct Options {
     /// Its id among the members.
     pub id: NodeId,
@@ -32,6 +33,10 @@ pub struct Options {
     /// Whether the server may listen on any address without a secret. Every machine that reaches it
     /// can then read and write.
     pub is_insecure: bool,
+    /// States that this program applies each command as the one that has last run on the folder did.
+    /// Otherwise it [refuses](crate#changing-what-apply-does) the commands that another executable has
+    /// left in the log, as after a crash.
+    pub is_apply_unchanged: bool,
     /// The interval between heartbeats.
     pub heartbeat: Duration,
     /// The shortest election timeout. The longest is twice as long.
@@ -59,6 +64,7 @@ impl Options {
             folder: folder.into(),
             secret: None,
             is_insecure: false,
+            is_apply_unchanged: false,
             heartbeat: Duration::from_millis(100),
             election_timeout: Duration::from_millis(500),
             call_timeout: Duration::from_secs(5),

@@ -11,6 +11,7 @@ use crate::handle::Handle;
 use crate::net::CONNECTIONS_MAX;
 use crate::options::Options;
 use crate::own::Own;
+use crate::program::Program;
 use crate::restore::{Source, is_empty, is_of_server};
 use crate::route::Route;
 use crate::running::{Running, Stop};
@@ -34,7 +35,7 @@ impl<M: StateMachine> Replica<M> {
     /// remote handles connect to `listener`.
     ///
     /// It refuses the folder of another state machine, server or cluster, and one that is in use. After a
-    /// crash, it also refuses if `apply` now leads to [another state](crate#changing-what-apply-does). A
+    /// crash, it also refuses the folder of [another executable](crate#changing-what-apply-does). A
     /// listener beyond loopback needs [`Options::secret`].
     pub fn start(options: Options, listener: TcpListener) -> io::Result<Self> {
         let runtime = tokio::runtime::Handle::current();
@@ -78,7 +79,8 @@ impl<M: StateMachine> Replica<M> {
 
     /// Makes the folder of one server of a new cluster. `sources` is one backup, or all folders that are
     /// left of the old cluster, of which the newest is used. Returns sentences on what may be missing.
-    /// A folder that is whole, but that this program cannot decode, is an error.
+    /// A folder that is whole, but that this program cannot decode, is an error. So is a folder with
+    /// commands that [another executable](crate#changing-what-apply-does) has left in the log.
     ///
     /// Stop the old cluster first. Then call this for each new server, with the same sources and an
     /// empty folder. The new servers refuse the old ones, and those that had other sources.
@@ -86,7 +88,8 @@ impl<M: StateMachine> Replica<M> {
         start::check_members(options)?;
         let sources: Vec<&Path> = sources.iter().map(AsRef::as_ref).collect();
         with_large_stack(|| {
-            let source = Source::<Own<M>>::of_paths(&sources)?;
+            let program = Program::of_process::<Own<M>>().filter(|_| !options.is_apply_unchanged);
+            let source = Source::<Own<M>>::of_paths(&sources, program.as_ref())?;
             let folder = SystemFolder::create(&options.folder)?;
             if !is_empty::<Own<M>>(&folder, |_| false) {
                 return Err(wrong(folder.path(), "is not empty, and is not overwritten"));

@@ -3,7 +3,7 @@
 
 use crate::call::{Outcome, Request, Trouble};
 use crate::codec::{Value, invalid};
-use crate::digest::{Digest, Places};
+use crate::digest::Digest;
 use crate::proposal::Logged;
 use crate::reader::Reader;
 use crate::sessions::Sessions;
@@ -28,7 +28,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     /// Whether chunks and records are so small that a short run has many.
     const IS_SIMULATED: bool;
     /// Whether its code is a user's, which may differ between servers and between starts. Then the
-    /// servers store their first state, and compare their states.
+    /// servers store their first state, compare their states, and leave the commands of another program
+    /// alone. Otherwise the service states that a command has the same effect in every release.
     const IS_OF_USER: bool = false;
     /// The latest [version](Request::version) of a write that this program can apply.
     const COMMAND_VERSION: u32 = 0;
@@ -93,8 +94,6 @@ pub enum Purpose {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     Whole,
-    /// The same, and the data finds its [`Data::unsteady_places`].
-    Compared,
     /// The file is only checked, in little memory.
     Nothing,
 }
@@ -127,12 +126,6 @@ pub trait Data<Call, Done, Proposal>: Default + Send + 'static {
     /// Keeps the present state, quickly. A worker then makes the digest that servers compare.
     fn digester(&self) -> Digester {
         Box::new(|| None)
-    }
-
-    /// The places at which the snapshot that it was read from differs from a new one of the same state.
-    /// They depend on the time or on the process, and not on the commands.
-    fn unsteady_places(&self) -> Places {
-        Places::new()
     }
 
     /// Applies an entry that is neither a write nor an address.

@@ -9,6 +9,7 @@ use crate::inbox::{Inbox, Incoming};
 use crate::members::ids;
 use crate::net::{self, Local, TcpLink};
 use crate::options::Options;
+use crate::program::Program;
 use crate::random;
 use crate::running::{Halt, Running};
 use crate::service::Service;
@@ -158,6 +159,10 @@ impl<S: Service> Host<S> for Process<S> {
     fn microseconds(&self) -> u64 {
         let since = UNIX_EPOCH.elapsed().unwrap_or_default();
         u64::try_from(since.as_micros()).unwrap_or(0)
+    }
+
+    fn program(&self) -> Option<Program> {
+        Program::of_process::<S>()
     }
 
     fn link(&self, peer: NodeId, address: String) -> Box<dyn Link<S>> {

@@ -22,8 +22,8 @@ pub trait StateMachine: Default + Send + 'static {
     /// while a connected server has an earlier version than the command.
     const COMMAND_VERSION: u32 = 0;
 
-    /// Whether a snapshot is [compared](crate#servers-that-differ) with those of other processes: the other
-    /// servers, and this one before a crash. Turn it off if equal states can have different snapshots.
+    /// Whether a snapshot is [compared](crate#servers-that-differ) with those of the other servers. Turn
+    /// it off if equal states can have different snapshots.
     const COMPARES_SNAPSHOTS: bool = true;
 
     /// A request to change the state. It may have 1 MiB when it is encoded, and so may a query, an

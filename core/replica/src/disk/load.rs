@@ -1,26 +1,25 @@
 //! Reads a folder of any format, and changes nothing in it. Committed entries are applied while the
 //! log is read, so the values that they replace are freed as early as in a running server.
 
+use super::LOG;
 use super::cursor::Cursor;
 use super::durable::{apply, base, last, without_entries};
 use super::files::{self, cannot, damaged, refused};
 use super::folder::{File, Folder};
 use super::header::{self, Header};
-use super::last_digest::LastDigest;
 use super::log_file::Content;
 use super::mark::{MARK, Mark};
 use super::records::{self, Rest};
 use super::snapshots::{self, SnapshotFile};
-use super::{LOG, differs};
 use crate::budget::Budget;
 use crate::codec::from_bytes;
 use crate::failure::Cause;
 use crate::loss::Loss;
 use crate::machine::Machine;
 use crate::reader::Reader;
-use crate::service::{Data, Extent, Proposal, Service};
+use crate::service::{Proposal, Service};
 use kvraft_engine::raft::{Snapshot, Write};
-use kvraft_engine::types::{EntryId, LogIndex, NodeId};
+use kvraft_engine::types::{LogIndex, NodeId};
 use std::io;
 use std::sync::Arc;
 
@@ -50,8 +49,6 @@ pub struct Loaded<S: Service> {
     /// The generation of the log, and the position up to which its header says that it was synced.
     pub synced: (u64, u64),
     budget: Budget,
-    /// None if there is nothing to compare the state with.
-    last_digest: Option<LastDigest>,
 }
 
 /// The state in which a log was found.
@@ -87,11 +84,7 @@ pub fn load_within<S: Service>(
     budget: Budget,
 ) -> io::Result<Loaded<S>> {
     let path = folder.path().join(LOG);
-    // The state of an outvoted server is not worth keeping.
-    let is_compared = S::Data::is_comparable() && differs::read(folder)?.is_none();
-    let last_digest = seal.filter(|_| is_compared).and_then(|it| LastDigest::read(folder, it));
-    let machine = Machine::new(founders);
-    let mut loaded = Loaded { machine, budget, last_digest, ..Loaded::default() };
+    let mut loaded = Loaded { machine: Machine::new(founders), budget, ..Loaded::default() };
     let Some(file) = files::open(folder, LOG)? else {
         return if snapshots::exist(folder) {
             Err(damaged(&path, "is missing"))
@@ -103,11 +96,6 @@ pub fn load_within<S: Service>(
         Some(_) => cannot("read", &path, &error),
         None => error,
     })?;
-    // An entry that was applied is committed, although the log may not say so yet.
-    let applied = loaded.last_digest.as_ref().map(|it| it.entry);
-    if let Some(applied) = applied.filter(|&it| loaded.has_entry(it)) {
-        loaded.commit(applied.index)?;
-    }
     let Content { durable, loss, ties, .. } = &mut loaded.content;
     *loss = loss.and_then(|loss| loss.beyond(last(durable)));
     ties.snapshot = loaded.snapshot.as_ref().map(SnapshotFile::checksum).or(ties.snapshot);
@@ -282,9 +270,7 @@ impl<S: Service> Loaded<S> {
             self.damage = Some((name, "is missing".into()));
             return Ok(());
         };
-        let is_compared = self.last_digest.as_ref().is_some_and(|it| it.entry.index > index);
-        let extent = if is_compared { Extent::Compared } else { Extent::Whole };
-        match SnapshotFile::read_with(&*file, index, &snapshot.membership, extent) {
+        match SnapshotFile::read(&*file, index, &snapshot.membership) {
             Ok((file, _)) if self.content.ties.snapshot.is_some_and(|it| it != file.checksum()) => {
                 self.damage = Some((name, format!("is not the snapshot that {LOG} names")));
             }
@@ -307,13 +293,6 @@ impl<S: Service> Loaded<S> {
         self.content.commit < base(&self.content.durable).index
     }
 
-    fn has_entry(&self, id: EntryId) -> bool {
-        let durable = &self.content.durable;
-        let at = id.index.0.checked_sub(base(durable).index.next().0);
-        let entry = at.and_then(|at| durable.log.get(usize::try_from(at).ok()?));
-        entry.is_some_and(|entry| entry.term == id.term)
-    }
-
     /// Applies the entries up to `index`, as far as the log has them.
     pub fn commit(&mut self, index: LogIndex) -> io::Result<()> {
         let Content { durable, commit, .. } = &mut self.content;
@@ -324,10 +303,6 @@ impl<S: Service> Loaded<S> {
             *commit = commit.next();
             self.machine.apply(*commit, &entry.payload)?;
             self.machine.sessions.trim(self.budget.results());
-            let id = EntryId::new(*commit, entry.term);
-            if let Some(last_digest) = self.last_digest.take_if(|it| it.entry == id) {
-                last_digest.require_agreement::<S>(&self.machine.data)?;
-            }
         }
         Ok(())
     }

@@ -29,7 +29,7 @@ pub mod mark;
 
 pub mod differs;
 
-pub mod last_digest;
+pub mod last_program;
 
 pub mod header;
 

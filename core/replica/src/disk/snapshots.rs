@@ -79,7 +79,7 @@ impl SnapshotFile {
         Ok(Self::read_with::<S>(file, index, &Membership::default(), Extent::Nothing)?.0)
     }
 
-    pub fn read_with<S: Service>(
+    fn read_with<S: Service>(
         file: &dyn File,
         index: LogIndex,
         membership: &Membership,

@@ -3,13 +3,10 @@
 //!
 //! A snapshot may have the time at which it was taken. So before a server believes that it differs, it
 //! *rechecks*: it takes another snapshot of the same copy a second later, and leaves out what has changed.
-//!
-//! Each digest is also stored, as the [`last_digest`].
 
 use super::Driver;
 use crate::clock::ticks;
 use crate::digest::{Digest, METHOD, Places, RECHECK_PAUSE};
-use crate::disk::last_digest;
 use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::service::{Data, Recheck, Service};
@@ -84,7 +81,7 @@ enum Stage {
     #[default]
     Idle,
     /// The next turn copies the state after this entry.
-    Due(EntryId),
+    Due(LogIndex),
     /// A worker has the copy.
     Working,
     /// The copy is kept until the peers have agreed. It can be rechecked from this tick on.
@@ -166,9 +163,8 @@ impl<S: Service> Driver<S> {
         let has_missed = |id| rounds.values().next_back().is_none_or(|it| !it.contains_key(&id));
         let is_outdated = changes != Some(self.state_changes) || has_missed(self.options.id);
         let is_wanted = |id| (is_outdated || has_missed(id)) && self.is_up(id);
-        // The only voter is a majority, and so ends its own difference. It also needs a digest to store.
-        let needs_digest = is_outdated && S::Data::is_comparable();
-        let is_alone = (self.difference.is_some() || needs_digest) && self.is_only_voter();
+        // The only voter is a majority, and so ends its own difference.
+        let is_alone = self.difference.is_some() && self.is_only_voter();
         let is_due = self.learner_waits_since().is_some()
             || (self.has_waited_to_compare(INTERVAL + cost)
                 && (is_alone || self.peers.all_reached().any(is_wanted)));
@@ -199,7 +195,7 @@ impl<S: Service> Driver<S> {
         }
         self.give_up_agreed_copy();
         if !self.has_copy_of_state() {
-            self.comparison.stage = Stage::Due(EntryId { index, term });
+            self.comparison.stage = Stage::Due(index);
         } else if self.snapshots.is_under_way() {
             self.comparison.misses = self.comparison.misses.saturating_add(1);
         }
@@ -214,7 +210,7 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn begin_digest(&mut self) {
-        let Stage::Due(entry @ EntryId { index, .. }) = self.comparison.stage else { return };
+        let Stage::Due(index) = self.comparison.stage else { return };
         self.comparison.stage = Stage::Idle;
         // A snapshot may have replaced the state meanwhile.
         if self.applying.last != index {
@@ -233,15 +229,9 @@ impl<S: Service> Driver<S> {
         self.comparison.stage = Stage::Working;
         self.comparison.began = Some(self.now);
         self.note_comparison();
-        let (folder, seal) = (self.folder.clone(), self.peers.seal());
         let job = move || {
             let began = Instant::now();
-            let (made, took) = (digester(), began.elapsed());
-            let mut digests = made.iter().map(|(digest, _)| digest);
-            Some(match digests.try_for_each(|it| last_digest::write(&*folder, seal, entry, it)) {
-                Ok(()) => Incoming::Digested(index, made, took),
-                Err(error) => Incoming::Synced(Err(error)),
-            })
+            Some(Incoming::Digested(index, digester(), began.elapsed()))
         };
         self.host.spawn(Worker::Snapshot, Box::new(job));
     }

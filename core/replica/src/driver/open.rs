@@ -18,7 +18,7 @@ use crate::budget::Budget;
 use crate::disk::files::{self, damaged, refused};
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load_within};
-use crate::disk::{Disk, LOG, differs};
+use crate::disk::{Disk, LOG, differs, last_program};
 use crate::failure::{Cause, with_advice};
 use crate::host::Host;
 use crate::identity::Identity;
@@ -26,6 +26,7 @@ use crate::machine::Machine;
 use crate::members::ids;
 use crate::news::News;
 use crate::options::Options;
+use crate::program::Program;
 use crate::proposal::{Logged, size_of_payload};
 use crate::service::{Data, Service};
 use crate::status::Metrics;
@@ -46,8 +47,9 @@ impl<S: Service> Driver<S> {
         seed: u64,
     ) -> io::Result<Self> {
         let mut rng = Rng::new(seed);
-        let (identity, disk, loaded) = open_folder::<S>(&options, &folder, &mut rng)
-            .map_err(|it| with_advice(it, S::RESTORE))?;
+        let (identity, disk, loaded) =
+            open_folder::<S>(&options, &folder, host.program().as_ref(), &mut rng)
+                .map_err(|it| with_advice(it, S::RESTORE))?;
         let (content, Loaded { mut machine, snapshot, .. }) = (loaded.usable(), loaded);
         if content.commit == LogIndex::ZERO {
             machine = Machine::new(ids(&identity.founders));
@@ -127,6 +129,7 @@ fn noted_difference<S: Service>(id: NodeId, folder: &dyn Folder) -> io::Result<O
 fn open_folder<S: Service>(
     options: &Options,
     folder: &Arc<dyn Folder>,
+    program: Option<&Program>,
     rng: &mut Rng,
 ) -> io::Result<(Identity, Disk<S>, Loaded<S>)> {
     let found = Identity::read(&**folder)?;
@@ -152,6 +155,13 @@ fn open_folder<S: Service>(
         log::error!("{} {how}. If you have the right file, stop and put it back", path.display());
     }
     let identity = Identity::of(options, found, &loaded, rng.draw())?;
+    // An outvoted server stays unfit until a majority agrees with it, and needs a corrected program.
+    let is_outvoted = S::Data::is_comparable() && differs::read(&**folder)?.is_some();
+    if let Some(program) = program.filter(|_| !options.is_apply_unchanged && !is_outvoted) {
+        let advice = "Start the earlier program, wait until its cluster has a leader, and end it with \
+                      `Replica::stop`";
+        last_program::require_same(&**folder, &loaded.content.durable, program, advice)?;
+    }
     if S::IS_OF_USER && begins_without_state::<S>(&loaded) {
         keep_first_log(&**folder)?;
     }
@@ -161,6 +171,7 @@ fn open_folder<S: Service>(
     }
     let disk = Disk::open(folder.clone(), (options.id, identity.seal()), &mut loaded, rng.draw())?;
     identity.save(&**folder)?;
+    program.iter().try_for_each(|it| last_program::write(&**folder, it))?;
     Ok((identity, disk, loaded))
 }
 

@@ -80,10 +80,6 @@ impl<S: Service> Peers<S> {
         }
     }
 
-    pub fn seal(&self) -> u64 {
-        self.identity.seal()
-    }
-
     pub fn is_connected(&self, peer: NodeId) -> bool {
         self.links.get(&peer).is_some_and(|(_, link)| link.is_connected())
     }

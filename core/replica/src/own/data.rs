@@ -4,7 +4,6 @@ use super::calls::{Call, Done, Proposal, excess};
 use super::snapshot;
 use crate::call::Trouble;
 use crate::codec::to_bytes;
-use crate::digest::Places;
 use crate::guarded::run;
 use crate::lossless::{decode, encode};
 use crate::reader::Reader;
@@ -35,21 +34,14 @@ pub struct Hosted<M> {
     fingerprint: u64,
     /// False while the state is only this server's own `Default`.
     is_settled: bool,
-    unsteady_places: Places,
 }
 
 impl<M: StateMachine> Hosted<M> {
-    fn restore(&mut self, bytes: &[u8], extent: Extent) -> io::Result<()> {
+    fn restore(&mut self, bytes: &[u8]) -> io::Result<()> {
         let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
         let snapshot =
             snapshot::decode::<M>(bytes).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
-        let stored = (extent == Extent::Compared).then(|| snapshot::digest_of::<M>(&snapshot));
         self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
-        if let Some(stored) = stored.flatten()
-            && let Some(new) = snapshot::digest_of_machine(&self.machine)
-        {
-            self.unsteady_places = new.changed_in(&stored);
-        }
         (self.fingerprint, self.is_settled) = (fingerprint(&bytes), true);
         Ok(())
     }
@@ -100,7 +92,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
             reader.take_owned(length)
         })?;
         // The encoder has already restored the bytes that a check finds.
-        if extent == Extent::Nothing { Ok(()) } else { self.restore(&bytes, extent) }
+        if extent == Extent::Nothing { Ok(()) } else { self.restore(&bytes) }
     }
 
     fn is_comparable() -> bool {
@@ -113,10 +105,6 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         Box::new(|| snapshot::stable_digest::<M>(copy?.ok()?))
     }
 
-    fn unsteady_places(&self) -> Places {
-        self.unsteady_places.clone()
-    }
-
     fn apply_other(
         &mut self,
         entry: &Proposal,
@@ -126,7 +114,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         if let Proposal::FirstState(Some(bytes)) = entry
             && !self.is_settled
         {
-            self.restore(bytes, Extent::Whole)?;
+            self.restore(bytes)?;
         }
         self.is_settled = true;
         Ok(())

@@ -31,7 +31,7 @@ pub fn decode<M: StateMachine>(bytes: &[u8]) -> Result<M::Snapshot, String> {
     Stored::of(bytes).read(M::SNAPSHOT_VERSION, M::migrate_snapshot)
 }
 
-pub fn digest_of<M: StateMachine>(snapshot: &M::Snapshot) -> Option<Digest> {
+fn digest_of<M: StateMachine>(snapshot: &M::Snapshot) -> Option<Digest> {
     run("serialize", || Digest::of(snapshot, M::SNAPSHOT_VERSION)).ok()?
 }
 
@@ -52,7 +52,7 @@ fn check_with<M: StateMachine>(
     Ok(Checked { bytes, restored, digest })
 }
 
-pub fn digest_of_machine<M: StateMachine>(machine: &M) -> Option<Digest> {
+fn digest_of_machine<M: StateMachine>(machine: &M) -> Option<Digest> {
     digest_of::<M>(&run("snapshot", || machine.snapshot()).ok()?)
 }
 

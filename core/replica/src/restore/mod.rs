@@ -11,12 +11,13 @@ use crate::disk::log_file::{Content, LogFile};
 use crate::disk::mark::MARK;
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::disk::system::{LOCK, SystemFolder};
-use crate::disk::{LOG, last_digest};
+use crate::disk::{LOG, last_program};
 use crate::failure::Cause;
 use crate::identity::{self, Identity};
 use crate::machine::Machine;
 use crate::members::ids;
 use crate::options::Options;
+use crate::program::Program;
 use crate::service::{Data, Extent, Service};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft::{Durable, Membership, Snapshot};
@@ -34,7 +35,7 @@ const SKIPPED_INDEXES: usize = 1_000_000_000;
 pub fn is_of_server(name: &str) -> bool {
     let name = name.trim_end_matches(UNFINISHED);
     name.starts_with(LOG)
-        || [MARK, identity::FILE, last_digest::FILE].contains(&name)
+        || [MARK, identity::FILE, last_program::FILE].contains(&name)
         || snapshots::index_of(name).is_some()
 }
 
@@ -75,7 +76,8 @@ impl<S: Service> Source<S> {
     }
 
     /// Reads one backup, or data folders. Servers are kept out of the folders while they are read.
-    pub fn of_paths(paths: &[impl AsRef<Path>]) -> io::Result<Self> {
+    /// With `program`, it refuses the commands that another program has left in a folder.
+    pub fn of_paths(paths: &[impl AsRef<Path>], program: Option<&Program>) -> io::Result<Self> {
         let misuse = |why: &str| {
             let words = format!("{why} Name either one backup, or data folders.");
             Err(Cause::WrongSources.error(words))
@@ -97,13 +99,17 @@ impl<S: Service> Source<S> {
         }
         let folders = paths.iter().map(|path| SystemFolder::existing(path.as_ref()));
         let folders = folders.collect::<io::Result<Vec<_>>>()?;
-        Self::of_folders(&folders.iter().map(|it| it as &dyn Folder).collect::<Vec<_>>())
+        Self::of_folders(&folders.iter().map(|it| it as &dyn Folder).collect::<Vec<_>>(), program)
     }
 
     /// All entries of the newest folder count, because a follower learns late that one is committed.
-    pub fn of_folders(folders: &[&dyn Folder]) -> io::Result<Self> {
-        let (mut loaded, mut caveats) = survivors::newest::<S>(folders)?;
+    pub fn of_folders(folders: &[&dyn Folder], program: Option<&Program>) -> io::Result<Self> {
+        let (folder, mut loaded, mut caveats) = survivors::newest::<S>(folders)?;
         let Content { durable, commit: known, .. } = &loaded.content;
+        let advice = "Restore with the earlier program, and then start this one";
+        program
+            .iter()
+            .try_for_each(|it| last_program::require_same(folder, durable, it, advice))?;
         let (known, last) = (*known, durable.last_index());
         let base = durable.snapshot.as_ref().map_or(LogIndex::ZERO, |it| it.last.index);
         if known < last {

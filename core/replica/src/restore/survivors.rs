@@ -35,8 +35,10 @@ struct Survivor<'a> {
 
 pub const NONE_MISSING: &str = "No acknowledged write is missing, unless a folder is an old copy.";
 
-/// The content of the newest folder, and sentences on the choice and on what may be missing.
-pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec<String>)> {
+/// The newest folder, its content, and sentences on the choice and on what may be missing.
+pub fn newest<'a, S: Service>(
+    folders: &[&'a dyn Folder],
+) -> io::Result<(&'a dyn Folder, Loaded<S>, Vec<String>)> {
     let (mut survivors, mut problems) = (Vec::new(), Vec::new());
     for &folder in folders {
         match Survivor::of::<S>(folder) {
@@ -81,7 +83,7 @@ pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec
         ));
     }
     lines.extend(missing(best, &survivors));
-    Ok((read(best.folder)?.1, lines))
+    Ok((best.folder, read(best.folder)?.1, lines))
 }
 
 /// Whether a folder with this error has no data that another program or user could read.

@@ -25,6 +25,9 @@ mod verdicts;
 #[cfg(test)]
 mod programs;
 
+#[cfg(test)]
+mod restart_tests;
+
 use crate::digest::RECHECK_PAUSE;
 use crate::locked;
 use crate::state_machine::StateMachine;

@@ -439,7 +439,7 @@ fn servers_that_stop_at_once_learn_the_last_commit_before_a_new_term() {
     for seed in 0..40 {
         in_cluster(seed, 4 + usize::from(seed % 2 == 0), |world| {
             world.run(200 + seed * 7);
-            world.change_program_at_once();
+            assert!(world.change_program_at_once(), "a server has kept a command");
         });
         crate::simulation::recorded::RELEASE.set(0);
     }

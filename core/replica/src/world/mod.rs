@@ -33,6 +33,7 @@ use crate::host::{Host, Job, Link, Worker};
 use crate::inbox::Incoming;
 use crate::members::Member;
 use crate::options::Options;
+use crate::program::Program;
 use crate::running::Halt;
 use crate::service::Service;
 use crate::status::Status;
@@ -109,7 +110,12 @@ pub enum Order<S: Service> {
 }
 
 /// Its clock stays at the time of its start, in ms.
-pub struct SimulatedHost<S: Service>(pub Sender<Order<S>>, pub BugSet, pub u64);
+pub struct SimulatedHost<S: Service>(
+    pub Sender<Order<S>>,
+    pub BugSet,
+    pub u64,
+    pub Option<Program>,
+);
 
 impl<S: Service> Host<S> for SimulatedHost<S> {
     fn spawn(&self, worker: Worker, job: Job<S>) {
@@ -124,6 +130,10 @@ impl<S: Service> Host<S> for SimulatedHost<S> {
 
     fn microseconds(&self) -> u64 {
         1_800_000_000_000_000 + 1_000 * self.2
+    }
+
+    fn program(&self) -> Option<Program> {
+        self.3.clone()
     }
 
     fn bugs(&self) -> BugSet {
@@ -182,6 +192,8 @@ pub struct World<W: Workload> {
     /// For the faults that make servers unfit. None in a run without them.
     pub doubts: Option<Rng>,
     pub bugs: BugSet,
+    /// The program of the servers that start now.
+    pub program: Option<Program>,
     pub now: u64,
     pub sites: Vec<Site<W::Service>>,
     /// The sites in the operator's list. Any other is removed, or runs a copy.
@@ -200,12 +212,17 @@ pub struct World<W: Workload> {
     wires: Vec<Wire<W::Service>>,
 }
 
+fn release<W: Workload>(number: u64) -> Option<Program> {
+    W::Service::IS_OF_USER.then(|| Program::Known(format!("release {number}")))
+}
+
 impl<W: Workload> World<W> {
     pub fn new(seed: u64, servers: usize, like: &W) -> Self {
         let mut rng = Rng::new(seed);
         let mut world = Self {
             doubts: None,
             bugs: BugSet::NONE,
+            program: release::<W>(0),
             now: 0,
             sites: Vec::new(),
             listed: Vec::new(),
@@ -392,7 +409,7 @@ impl<W: Workload> World<W> {
         let (options, folder) = (self.options(at), Arc::new(self.sites[at].folder.clone()));
         let id = options.id;
         let (sender, orders) = channel();
-        let host = Box::new(SimulatedHost(sender, self.bugs, self.now));
+        let host = Box::new(SimulatedHost(sender, self.bugs, self.now, self.program.clone()));
         log::debug!("{}: {id} starts", self.now);
         let outcome = Driver::open(self.workload.service(), options, folder, host, self.rng.draw())
             .map_err(Halt::from);

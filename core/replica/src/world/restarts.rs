@@ -3,10 +3,10 @@
 use super::files::MemoryFolder;
 use super::incidents::Incident;
 use super::judges::Promises;
-use super::{Workload, World};
+use super::{Workload, World, release};
 use crate::failure::Cause;
 use crate::inbox::Incoming;
-use crate::service::{Data, Service};
+use crate::status::Status;
 
 pub fn restarts<W: Workload>() -> [Incident<W>; 3] {
     [World::lengthen_list, World::lose_most_disks, World::change_program]
@@ -58,14 +58,12 @@ impl<W: Workload> World<W> {
         let all = self.listed.clone();
         (0..self.sites.len()).filter(|at| !all.contains(at)).for_each(|at| self.keep_down(at));
         if self.rng.chance(300) {
-            return self.change_program_at_once();
+            self.change_program_at_once();
+            return;
         }
-        self.clients.are_paused = true;
-        self.run_until("all calls end", |world| world.clients.are_idle());
-        // The last commands are compared within this time.
-        self.run(4_000);
+        self.finish_calls();
         for at in all {
-            if <W::Service as Service>::Data::is_comparable() && self.rng.chance(500) {
+            if self.rng.chance(500) {
                 self.sites[at].loses_power = self.rng.chance(500);
                 self.keep_down(at);
             } else {
@@ -73,6 +71,7 @@ impl<W: Workload> World<W> {
             }
             if !self.starts_with_release(at, 1) {
                 assert!(self.starts_with_release(at, 0), "the earlier program is refused");
+                self.finish_calls();
                 self.stop_cleanly(&[at]);
                 assert!(self.starts_with_release(at, 1), "a clean stop has not helped");
             }
@@ -80,13 +79,44 @@ impl<W: Workload> World<W> {
         self.clients.are_paused = false;
     }
 
-    pub fn change_program_at_once(&mut self) {
+    /// Returns false if a server was refused: it has stopped with a command whose fate it did not know.
+    /// The earlier program then runs once more, without clients.
+    pub fn change_program_at_once(&mut self) -> bool {
         let all = self.listed.clone();
         self.stop_cleanly(&all);
-        self.workload.use_release(1);
-        for at in all {
-            self.sites[at].down_until = 0;
+        let is_accepted = all.iter().all(|&at| {
+            let starts = self.starts_with_release(at, 1);
+            self.keep_down(at);
+            starts
+        });
+        if !is_accepted {
+            self.use_release(0);
+            all.iter().for_each(|&at| self.sites[at].down_until = 0);
+            self.finish_calls();
+            self.stop_cleanly(&all);
+            self.clients.are_paused = false;
         }
+        self.use_release(1);
+        for at in all {
+            (self.sites[at].excuse, self.sites[at].down_until) = (None, 0);
+        }
+        is_accepted
+    }
+
+    /// Pauses the clients, and waits until each server has applied all that any server has.
+    fn finish_calls(&mut self) {
+        self.clients.are_paused = true;
+        self.run_until("all calls end, and are applied", |world| {
+            let Some(leader) = world.leader().and_then(|at| world.status(at)) else { return false };
+            let is_level = |it: Status| it.last == leader.last && it.applied == leader.last.index;
+            world.clients.are_idle()
+                && world.listed.iter().all(|&at| world.status(at).is_some_and(is_level))
+        });
+    }
+
+    fn use_release(&mut self, number: u64) {
+        self.workload.use_release(number);
+        self.program = release::<W>(number);
     }
 
     fn stop_cleanly(&mut self, sites: &[usize]) {
@@ -100,7 +130,7 @@ impl<W: Workload> World<W> {
     }
 
     fn starts_with_release(&mut self, at: usize, release: u64) -> bool {
-        self.workload.use_release(release);
+        self.use_release(release);
         let site = &mut self.sites[at];
         (site.excuse, site.has_refused, site.down_until) = (Some(Cause::OtherProgram), false, 0);
         self.run_until("it starts or refuses", |world| {

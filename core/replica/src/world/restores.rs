@@ -28,7 +28,7 @@ impl<W: Workload> World<W> {
         (0..self.sites.len()).for_each(|at| self.keep_down(at));
         self.request = None;
         let folders = survivors.iter().map(|&at| &self.sites[at].folder as &dyn Folder);
-        Source::of_folders(&folders.collect::<Vec<_>>())
+        Source::of_folders(&folders.collect::<Vec<_>>(), self.program.as_ref())
     }
 
     /// Restores these servers in place, and starts them. The power may fail during a first attempt.

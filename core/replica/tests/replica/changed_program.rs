@@ -2,23 +2,24 @@
 
 use crate::ledger::{execute, start, total};
 use crate::queue::{Cluster, eventually, in_time, status_with};
+use crate::stored::files;
 use kvraft_replica::{Replica, StateMachine};
 use std::fs;
-use std::time::Duration;
 
 const THREE: [u32; 3] = [1, 2, 3];
 
-/// Each deposit costs `FEE`. Its snapshot also has `HOST`, which no command changes.
+/// Each deposit costs `FEE`. Each type is another program, although all are in one executable.
 #[derive(Debug, Default)]
-struct Account<const FEE: i64, const HOST: u8 = 0>(i64);
+struct Account<const FEE: i64, const VERSION: u32 = 0>(i64);
 
-impl<const FEE: i64, const HOST: u8> StateMachine for Account<FEE, HOST> {
+impl<const FEE: i64, const VERSION: u32> StateMachine for Account<FEE, VERSION> {
     const NAME: &'static str = "account";
+    const SNAPSHOT_VERSION: u32 = VERSION;
     type Command = i64;
     type Output = ();
     type Query = ();
     type Answer = i64;
-    type Snapshot = (i64, u8);
+    type Snapshot = i64;
 
     fn apply(&mut self, deposit: i64) {
         self.0 += deposit - FEE;
@@ -28,11 +29,11 @@ impl<const FEE: i64, const HOST: u8> StateMachine for Account<FEE, HOST> {
         self.0
     }
 
-    fn snapshot(&self) -> (i64, u8) {
-        (self.0, HOST)
+    fn snapshot(&self) -> i64 {
+        self.0
     }
 
-    fn restore((balance, _): (i64, u8)) -> Self {
+    fn restore(balance: i64) -> Self {
         Self(balance)
     }
 }
@@ -54,28 +55,29 @@ async fn with_deposits(cluster: &Cluster, ids: &[u32]) -> Vec<Replica<Account<1>
     servers
 }
 
-/// Leaves the folder of a single server as a crash would, after its deposits were compared.
-async fn crash_after_deposits(cluster: &Cluster) {
-    let server = with_deposits(cluster, &[1]).await.remove(0);
-    let (folder, copy) = (cluster.folder.join("1"), cluster.folder.join("copy"));
-    // The digest that is under way now may be from before the last deposit.
-    let digest = || fs::read(folder.join("state-digest")).ok();
-    for _ in 0..2 {
-        let before = digest();
-        execute(&server, 1).await;
-        in_time(async {
-            while digest() == before {
-                tokio::time::sleep(Duration::from_millis(20)).await;
-            }
-        })
-        .await;
-    }
-    fs::create_dir(&copy).expect("there is room");
-    for file in fs::read_dir(&folder).expect("it is there").flatten() {
-        let _ = fs::copy(file.path(), copy.join(file.file_name()));
-    }
+/// Leaves the folder of an idle server as a crash would.
+async fn crash<M: StateMachine>(cluster: &Cluster, server: &Replica<M>) {
+    let folder = cluster.folder.join("1");
+    let before = files(&folder);
     server.stop().await;
-    fs::remove_dir_all(&folder).and_then(|()| fs::rename(copy, folder)).expect("they are there");
+    fs::remove_dir_all(&folder).and_then(|()| fs::create_dir(&folder)).expect("it is there");
+    for (name, bytes) in before {
+        fs::write(folder.join(name), bytes).expect("there is room");
+    }
+}
+
+async fn crash_after_deposits(cluster: &Cluster) {
+    crash(cluster, &with_deposits(cluster, &[1]).await[0]).await;
+}
+
+#[track_caller]
+fn assert_refused<M: StateMachine + std::fmt::Debug>(cluster: &Cluster) {
+    let before = files(&cluster.folder.join("1"));
+    let refusal = cluster.try_start::<M>(1, &[1]).expect_err("it is another program").to_string();
+    for way_on in ["Start the earlier program", "`Options::is_apply_unchanged`"] {
+        assert!(refusal.contains(way_on), "{refusal}");
+    }
+    assert_eq!(files(&cluster.folder.join("1")), before);
 }
 
 #[tokio::test]
@@ -122,18 +124,40 @@ async fn a_server_that_catches_up_with_another_program_answers_nothing_of_its_ow
 async fn after_a_crash_another_program_is_refused_until_the_earlier_one_has_stopped_cleanly() {
     let cluster = Cluster::new("program-crash");
     crash_after_deposits(&cluster).await;
-    let refusal = cluster.try_start::<Account<5>>(1, &[1]).expect_err("it reaches 467");
-    assert!(refusal.to_string().contains("Start the program that ran before"), "{refusal}");
-    let restored =
-        Replica::<Account<5>>::restore(&[cluster.folder.join("1")], &cluster.options(2, &[2]));
-    assert!(restored.is_err_and(|why| why.to_string().contains("had another state")));
+    assert_refused::<Account<5>>(&cluster);
+    assert_refused::<Account<5, 1>>(&cluster);
     start::<Account<1>>(&cluster, 1, &[1]).stop().await;
-    assert_eq!(total(&start::<Account<5>>(&cluster, 1, &[1])).await, 495);
+    let new = start::<Account<5>>(&cluster, 1, &[1]);
+    assert_eq!(total(&new).await, 495);
+
+    // The clean stop says nothing about a later run.
+    execute(&new, 100).await;
+    crash(&cluster, &new).await;
+    assert_refused::<Account<1>>(&cluster);
+    assert_eq!(total(&start::<Account<5>>(&cluster, 1, &[1])).await, 590);
 }
 
 #[tokio::test]
-async fn after_a_crash_a_field_that_depends_on_the_process_is_no_difference() {
-    let cluster = Cluster::new("program-host");
+async fn after_a_crash_only_the_same_program_restores_from_the_folder() {
+    let cluster = Cluster::new("program-restore");
     crash_after_deposits(&cluster).await;
-    assert_eq!(total(&start::<Account<1, 7>>(&cluster, 1, &[1])).await, 495);
+    let (sources, options) = ([cluster.folder.join("1")], cluster.options(2, &[2]));
+    let refusal = Replica::<Account<5>>::restore(&sources, &options).expect_err("it reaches 475");
+    assert!(refusal.to_string().contains("Restore with the earlier program"), "{refusal}");
+    Replica::<Account<1>>::restore(&sources, &options).expect("it is the same program");
+    assert_eq!(total(&start::<Account<5>>(&cluster, 2, &[2])).await, 495);
+}
+
+#[tokio::test]
+async fn after_a_crash_another_program_goes_on_if_it_states_that_apply_is_unchanged() {
+    let cluster = Cluster::new("program-stated");
+    crash_after_deposits(&cluster).await;
+    let [one, two] = [1, 2].map(|id| {
+        let mut options = cluster.options(id, &[id]);
+        options.is_apply_unchanged = true;
+        options
+    });
+    Replica::<Account<1, 1>>::restore(&[&one.folder], &two).expect("it has stated that");
+    let server = cluster.start_with::<Account<1, 1>>(one).expect("it has stated that");
+    assert_eq!(total(&server).await, 495);
 }

@@ -8,6 +8,8 @@ mod ledger;
 mod limits;
 mod logged;
 mod mistakes;
+#[cfg(target_os = "linux")]
+mod processes;
 mod queue;
 mod releases;
 #[path = "../../../../tests/engine/src/seeds.rs"]

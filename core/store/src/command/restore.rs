@@ -76,7 +76,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Failed> {
 }
 
 fn read(paths: &[PathBuf]) -> Result<Source<KeyValue>, Failed> {
-    Source::of_paths(paths).map_err(|error| {
+    Source::of_paths(paths, None).map_err(|error| {
         let is_misuse = Failure::of(&error).is_some_and(|it| it.cause == Cause::WrongSources);
         if is_misuse { Exit::Usage.because(error.to_string()) } else { failed(error) }
     })

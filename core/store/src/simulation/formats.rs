@@ -59,7 +59,7 @@ fn start_in(
     let members = (1..=count).map(|id| Member::new(NodeId(id), "", "")).collect();
     let mut options = Options::new(NodeId(id), members, "");
     options.cluster = cluster.into();
-    let host = Box::new(SimulatedHost(mpsc::channel().0, BugSet::NONE, 0));
+    let host = Box::new(SimulatedHost(mpsc::channel().0, BugSet::NONE, 0, None));
     Driver::open(KeyValue::default(), options, Arc::new(folder.clone()), host, 1)
 }
 
@@ -94,7 +94,7 @@ fn a_migration_survives_a_power_loss_at_every_operation() {
 fn every_sample_has_its_values() {
     let backup =
         fs::File::open(path_of("backup1.bin")).and_then(|it| Source::<KeyValue>::of_backup(&it));
-    let folders = SAMPLES.map(|sample| Source::of_folders(&[&folder_of(sample, 0)]));
+    let folders = SAMPLES.map(|sample| Source::of_folders(&[&folder_of(sample, 0)], None));
     for (sample, source) in folders.into_iter().chain([backup]).enumerate() {
         let machine = source.expect("it is whole").machine;
         let stores = machine.data.stores.iter().flat_map(|store| store.iter());
@@ -137,7 +137,7 @@ fn the_name_of_a_cluster_may_contain_a_nul() {
     for _ in 0..2 {
         start_in("east\0west", SAMPLES[0], &folder).expect("it is the store's");
     }
-    Source::<KeyValue>::of_folders(&[&folder]).expect("it is the store's");
+    Source::<KeyValue>::of_folders(&[&folder], None).expect("it is the store's");
 }
 
 #[test]

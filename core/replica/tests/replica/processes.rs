@@ -1,0 +1,54 @@
+//! Other executables and other users. Each is this test program again, as a process that runs one test.
+
+use crate::queue::{Cluster, Queue, push, texts};
+use std::io::Write;
+use std::path::Path;
+use std::process::{self, Command};
+use std::{env, fs};
+
+/// What the process is to use. Only a process that a test has started has it.
+const TASK: &str = "KVRAFT_TEST_TASK";
+
+fn running(program: &Path, test: &str, task: impl AsRef<std::ffi::OsStr>) -> Command {
+    let mut command = Command::new(program);
+    command.args(["--exact", &format!("processes::{test}"), "--nocapture"]).env(TASK, task);
+    command
+}
+
+/// All that the process has printed.
+async fn output(mut command: Command) -> String {
+    let output = tokio::task::spawn_blocking(move || command.output()).await;
+    let output = output.expect("it ends").expect("it starts");
+    String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into()
+}
+
+#[tokio::test]
+async fn after_an_exit_without_stop_only_the_same_executable_starts_wherever_it_is() {
+    let mut cluster = Cluster::new("executables");
+    if let Some(folder) = env::var_os(TASK) {
+        cluster.folder = folder.into();
+        let handle = cluster.try_start::<Queue>(1, &[1]).map(|server| server.handle());
+        match handle {
+            Ok(handle) => {
+                crate::queue::status_with(&handle, |it| (it.snapshot.0 > 0).then_some(())).await;
+                push(&handle, "a").await;
+                println!("it has {:?}", texts(&handle).await);
+            }
+            Err(refusal) => println!("{refusal}"),
+        }
+        process::exit(0);
+    }
+    let own = env::current_exe().expect("it has a path");
+    let copy = cluster.folder.join(own.file_name().expect("it is a file"));
+    let run = async |program| {
+        let test = "after_an_exit_without_stop_only_the_same_executable_starts_wherever_it_is";
+        output(running(program, test, &cluster.folder)).await
+    };
+    assert!(run(&own).await.contains(r#"it has ["a"]"#));
+    fs::copy(&own, &copy).expect("there is room");
+    assert!(run(&copy).await.contains(r#"it has ["a", "a"]"#));
+    let changed = fs::File::options().append(true).open(&copy).and_then(|mut it| it.write(&[0]));
+    changed.expect("there is room");
+    let refusal = run(&copy).await;
+    assert!(refusal.contains("Start the earlier program"), "{refusal}");
+}
