@@ -15,6 +15,8 @@ pub enum Cause {
     OtherMembers,
     /// The log has commands that another program may have applied.
     OtherProgram,
+    /// A peer knows the server with another folder.
+    FolderLost,
     /// The log was deleted or replaced while the server ran.
     LogGone,
     /// A leader has asked it to remove a committed entry.

@@ -105,7 +105,10 @@ impl Card {
             return Verdict::Refuse(format!("its cluster is named {their_name:?}, not {ours:?}"));
         }
         let differs = |id: &NodeId| disputes(&own.folders, &other.folders).any(|it| it == *id);
-        if self.is_blank && differs(&own.id) {
+        // A server that leads alone needs no peer, so a refusal would not keep it from answering. A restored
+        // one is meant to have a new folder.
+        let leads_alone = self.members == [own.id] && !own.folders.contains_key(&RESTORED_FROM);
+        if differs(&own.id) && (self.is_blank || (leads_alone && !theirs.is_blank)) {
             return Verdict::FolderLost;
         }
         let (founders, their_founders) = (ids(&own.founders), ids(&other.founders));

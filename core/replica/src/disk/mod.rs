@@ -31,6 +31,8 @@ pub mod differs;
 
 pub mod last_program;
 
+pub mod lost_folder;
+
 pub mod header;
 
 pub mod snapshots;

@@ -2,6 +2,9 @@
 //! answer may have the data of a cluster, which a majority of blank servers would otherwise replace.
 //!
 //! Only the candidate needs to know that, so a blank server still votes.
+//!
+//! A server that is listed alone has nobody to ask, although its cluster may have grown. The members of
+//! that cluster dial it all the time, so it first listens for them.
 
 use super::Driver;
 use crate::service::Service;
@@ -15,9 +18,20 @@ impl<S: Service> Driver<S> {
         if may_found { membership.other_voters(id) } else { Vec::new() }
     }
 
-    /// Whether this server is blank, and some other founder is not known to be.
+    /// Whether this server is blank, is listed alone, and has not yet listened for the longest election timeout.
+    pub(super) fn listens_for_members(&self) -> bool {
+        self.peers.is_blank
+            && self.now < self.raft.config().election_timeout_max
+            && self.is_only_voter()
+    }
+
+    /// Whether this server is blank, and some other server may have its cluster.
     pub(super) fn must_not_found(&self) -> bool {
-        self.other_founders().into_iter().any(|id| self.peers.is_peer_blank(id) != Some(true))
+        self.listens_for_members()
+            || self
+                .other_founders()
+                .into_iter()
+                .any(|id| self.peers.is_peer_blank(id) != Some(true))
     }
 
     /// The founders that have not answered. There are none if the cluster is known to exist.

@@ -159,9 +159,7 @@ pub struct Driver<S: Service> {
 impl<S: Service> Driver<S> {
     /// The first turn.
     pub fn begin(&mut self) -> Result<(), Halt> {
-        if self.is_only_voter() && !self.must_not_campaign() && !self.peers.is_joining {
-            self.step(Input::ElectionTimeout);
-        }
+        self.lead_if_alone();
         self.end_turn()
     }
 
@@ -174,9 +172,13 @@ impl<S: Service> Driver<S> {
         self.applying.begin_work();
         // Time comes first: a server that was suspended must notice that before it does anything
         // else.
+        let has_listened = self.listens_for_members();
         self.tell_time(now);
         self.begin_digest();
         inputs.try_for_each(|incoming| self.take(incoming))?;
+        if has_listened && self.peers.is_blank {
+            self.lead_if_alone();
+        }
         self.end_turn()
     }
 
@@ -185,7 +187,9 @@ impl<S: Service> Driver<S> {
         if self.has_work_left() {
             return self.now;
         }
-        self.next_check.min(self.now.saturating_add(self.raft.timer().min(self.until_review())))
+        let listening = self.listens_for_members().then(|| self.raft.config().election_timeout_max);
+        let next = self.next_check.min(listening.unwrap_or(u64::MAX));
+        next.min(self.now.saturating_add(self.raft.timer().min(self.until_review())))
     }
 
     /// Ends the calls. The jobs that were begun still run.
@@ -205,6 +209,14 @@ impl<S: Service> Driver<S> {
 
     fn is_only_voter(&self) -> bool {
         self.raft.membership().is_majority(&[self.options.id])
+    }
+
+    /// The only voter need not wait for its election timeout.
+    fn lead_if_alone(&mut self) {
+        let may_lead = self.is_only_voter() && !self.must_not_campaign() && !self.peers.is_joining;
+        if may_lead {
+            self.step(Input::ElectionTimeout);
+        }
     }
 
     fn tell_time(&mut self, now: u64) {

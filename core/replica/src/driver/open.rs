@@ -18,7 +18,7 @@ use crate::budget::Budget;
 use crate::disk::files::{self, damaged, refused};
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load_within};
-use crate::disk::{Disk, LOG, differs, last_program};
+use crate::disk::{Disk, LOG, differs, last_program, lost_folder};
 use crate::failure::{Cause, with_advice};
 use crate::host::Host;
 use crate::identity::Identity;
@@ -132,6 +132,7 @@ fn open_folder<S: Service>(
     program: Option<&Program>,
     rng: &mut Rng,
 ) -> io::Result<(Identity, Disk<S>, Loaded<S>)> {
+    lost_folder::require_none(&**folder, options.id)?;
     let found = Identity::read(&**folder)?;
     found.iter().try_for_each(|it| it.require_service::<S>(&**folder))?;
     let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));

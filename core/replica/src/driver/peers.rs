@@ -5,7 +5,8 @@
 
 use super::Driver;
 use super::raft::start_raft;
-use crate::codec::invalid;
+use crate::disk::lost_folder;
+use crate::failure::Cause;
 use crate::host::{Link, Worker};
 use crate::identity::{self, Card, Identity, Verdict};
 use crate::inbox::Connection;
@@ -252,11 +253,8 @@ impl<S: Service> Driver<S> {
                 false
             }
             Verdict::Admit => true,
-            Verdict::Join
-            | Verdict::Wait
-            | Verdict::Unrestored
-            | Verdict::Removed
-            | Verdict::FolderLost => false,
+            Verdict::FolderLost => return Err(self.give_up_id(peer)),
+            Verdict::Join | Verdict::Wait | Verdict::Unrestored | Verdict::Removed => false,
         };
         if is_admitted {
             self.peers.shown.insert(peer, card.address.clone());
@@ -320,19 +318,7 @@ impl<S: Service> Driver<S> {
                 Some(line)
             }
             Verdict::Removed => return Err(Halt::Removed),
-            Verdict::FolderLost => {
-                let folder = self.folder.clone();
-                let give_up = move || {
-                    identity::give_up(&*folder);
-                    None
-                };
-                self.host.spawn(Worker::Log, Box::new(give_up));
-                return Err(Halt::Failed(invalid(format!(
-                    "{peer} knows {id} with other data than {} has. A server that has lost its \
-                     data must not return under its old id: give it a new id, and replace {id} by it",
-                    self.options.folder.display()
-                ))));
-            }
+            Verdict::FolderLost => return Err(self.give_up_id(peer)),
         };
         if let Some(refusal) = refusal {
             self.peers.complain(peer, refusal);
@@ -348,6 +334,31 @@ impl<S: Service> Driver<S> {
             self.peers.send_to_all(&Frame::Card(Box::new(self.card())));
         }
         Ok(true)
+    }
+
+    /// Stops a server that `peer` knows with another folder. What it has acknowledged meanwhile stays.
+    fn give_up_id(&self, peer: NodeId) -> Halt {
+        let (id, folder) = (self.options.id, self.folder.clone());
+        let (is_blank, leads_alone) = (self.peers.is_blank, self.is_only_voter());
+        let path = self.options.folder.display();
+        let fact = format!("{peer} knows {id} with other data than {path} has");
+        let kept = if is_blank {
+            ""
+        } else {
+            ". This server has led alone, so its folder may have writes that the cluster lacks"
+        };
+        let error = Cause::FolderLost.error(format!("{fact}. {}{kept}", lost_folder::ADVICE));
+        let give_up = move || {
+            if leads_alone && let Err(error) = lost_folder::write(&*folder, id, &fact) {
+                log::error!("{error}");
+            }
+            if is_blank {
+                identity::give_up(&*folder);
+            }
+            None
+        };
+        self.host.spawn(Worker::Log, Box::new(give_up));
+        Halt::Failed(error)
     }
 
     /// Starts again, before its first write, with the founders of the cluster that has added it.

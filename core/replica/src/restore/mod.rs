@@ -11,7 +11,7 @@ use crate::disk::log_file::{Content, LogFile};
 use crate::disk::mark::MARK;
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::disk::system::{LOCK, SystemFolder};
-use crate::disk::{LOG, last_program};
+use crate::disk::{LOG, last_program, lost_folder};
 use crate::failure::Cause;
 use crate::identity::{self, Identity};
 use crate::machine::Machine;
@@ -35,6 +35,7 @@ const SKIPPED_INDEXES: usize = 1_000_000_000;
 pub fn is_of_server(name: &str) -> bool {
     let name = name.trim_end_matches(UNFINISHED);
     name.starts_with(LOG)
+        || name.starts_with(lost_folder::PREFIX)
         || [MARK, identity::FILE, last_program::FILE].contains(&name)
         || snapshots::index_of(name).is_some()
 }
@@ -43,6 +44,7 @@ pub fn is_of_server(name: &str) -> bool {
 pub fn is_empty<S: Service>(folder: &dyn Folder, is_ignored: impl Fn(&str) -> bool) -> bool {
     let mut names = folder.names().unwrap_or_default();
     names.retain(|name| name != LOCK && name != "lost+found" && !is_ignored(name));
+    names.retain(|name| !name.starts_with(lost_folder::PREFIX));
     let is_blank = || {
         let loaded = load::<S>(folder, Vec::new(), None);
         loaded.is_ok_and(|it| it.format.is_some() && it.damage.is_none() && it.content.is_blank())

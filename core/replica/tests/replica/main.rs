@@ -2,6 +2,7 @@
 
 mod changed_program;
 mod cluster;
+mod founder;
 mod handles;
 mod jobs;
 mod ledger;
