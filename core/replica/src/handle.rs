@@ -34,7 +34,9 @@ impl<M: StateMachine> Handle<M> {
     }
 
     /// A handle for the servers with these [`raft`](crate::Member::raft) addresses, and their
-    /// [`secret`](crate::Options::secret). It connects at its first call. If a server does not answer
+    /// [`secret`](crate::Options::secret). Servers without one let in [the same user](crate#who-may-connect).
+    ///
+    /// It connects at its first call. If a server does not answer
     /// within 2 s, the call goes to the next one, for 10 s in all. It sends 32 calls at once,
     /// and further ones wait.
     ///

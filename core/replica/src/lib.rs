@@ -58,6 +58,9 @@ pub mod failure;
 pub mod disk;
 
 #[doc(hidden)]
+pub mod secret;
+
+#[doc(hidden)]
 pub mod budget;
 
 #[doc(hidden)]

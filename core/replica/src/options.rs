@@ -28,10 +28,10 @@ pub struct Options {
     /// The folder of its data. It is created if it does not exist.
     pub folder: PathBuf,
     /// The secret that the other servers and remote handles must prove to know. Without one, the
-    /// server listens only on loopback, where every user of the machine can reach it.
+    /// server listens only on loopback, and lets in only [the same user](crate#who-may-connect).
     pub secret: Option<Vec<u8>>,
-    /// Whether the server may listen on any address without a secret. Every machine that reaches it
-    /// can then read and write.
+    /// Whether the server may listen on any address without a secret. Every user and machine that
+    /// reaches it can then read and write.
     pub is_insecure: bool,
     /// States that this program applies each command as the one that has last run on the folder did.
     /// Otherwise it [refuses](crate#changing-what-apply-does) the commands that another executable has

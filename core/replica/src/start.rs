@@ -12,6 +12,7 @@ use crate::options::Options;
 use crate::program::Program;
 use crate::random;
 use crate::running::{Halt, Running};
+use crate::secret::Secret;
 use crate::service::Service;
 use crate::transit::Transit;
 use crate::watch::Watch;
@@ -40,19 +41,19 @@ pub fn start<S: Service>(
     watchers: Vec<Box<dyn Watcher<S>>>,
 ) -> io::Result<Running<S>> {
     check_members(&options)?;
-    check_reach(&options, listener.local_addr()?)?;
+    let (secret, trusts_own_user) = admission(&options, listener.local_addr()?)?;
     let id = options.id;
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
     let folder = Arc::new(SystemFolder::create(&options.folder)?);
     let (sender, incoming) = mpsc::unbounded_channel();
-    let secret = options.secret.as_deref().unwrap_or_default().into();
     let (budget, inbox) = (Budget(options.memory_bytes), Inbox(sender));
     let transit = Arc::new(Transit::new(budget));
     let local = Local {
         id,
         incarnation: random::number()?,
         secret,
+        trusts_own_user,
         inbox,
         budget,
         connections_max,
@@ -95,10 +96,18 @@ pub fn check_members(options: &Options) -> io::Result<()> {
     Err(io::Error::new(io::ErrorKind::InvalidInput, why))
 }
 
-fn check_reach(options: &Options, address: SocketAddr) -> io::Result<()> {
-    let has_secret = options.secret.as_ref().is_some_and(|secret| !secret.is_empty());
-    if has_secret || options.is_insecure || address.ip().to_canonical().is_loopback() {
-        return Ok(());
+/// The secret that the server demands, and whether that is the secret of its user.
+fn admission(options: &Options, address: SocketAddr) -> io::Result<(Arc<[u8]>, bool)> {
+    let given = options.secret.as_deref().unwrap_or_default();
+    if !given.is_empty() || options.is_insecure {
+        return Ok((given.into(), false));
+    } else if address.ip().to_canonical().is_loopback() {
+        // A secret that no other process knows keeps strangers out, too.
+        let secret = Secret::made_for_user().or_else(|error| {
+            log::warn!("{error}. Set `Options::secret` if other processes cannot connect");
+            Secret::random()
+        })?;
+        return Ok((secret.expose().as_bytes().into(), true));
     }
     let why = format!(
         "{address} is not on loopback, so other machines could read and write: set \

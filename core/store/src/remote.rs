@@ -38,7 +38,7 @@ impl Link {
 }
 
 impl Remote {
-    /// Connects to a server's `raft` address.
+    /// Connects to a server's `raft` address. A server without a secret lets in the same user.
     pub async fn connect(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
         let connection = net::Remote::connect::<KeyValue>(address, secret).await?;
         Ok(Self(Link { connection, address: address.into(), secret: secret.map(Vec::from) }))

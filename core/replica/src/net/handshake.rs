@@ -76,18 +76,24 @@ pub async fn dial(
         return Err(invalid(format!("{found} is there instead")));
     }
     stream.write_all(&proof(secret, b"dial", &own, &theirs).finalize().into_bytes()).await?;
-    check(stream, proof(secret, b"answer", &own, &theirs)).await
+    check(&read_proof(stream).await?, proof(secret, b"answer", &own, &theirs))
 }
 
-/// The side that has accepted the connection.
+/// The side that has accepted the connection. `is_trusted` is awaited if the other side has no secret, and
+/// says whether it is admitted all the same.
 pub async fn answer(
     stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
     id: NodeId,
-    secret: &[u8],
+    mut secret: &[u8],
+    is_trusted: impl Future<Output = bool>,
 ) -> io::Result<()> {
     let (theirs, own) = (read_opening(stream).await?, opening(id)?);
     stream.write_all(&own).await?;
-    let outcome = check(stream, proof(secret, b"dial", &theirs, &own)).await;
+    let shown = read_proof(stream).await?;
+    if check(&shown, proof(&[], b"dial", &theirs, &own)).is_ok() && is_trusted.await {
+        secret = &[];
+    }
+    let outcome = check(&shown, proof(secret, b"dial", &theirs, &own));
     // A stranger gets a false proof: it learns why it is refused, and nothing about the secret.
     let proof: Proof = match outcome {
         Ok(()) => proof(secret, b"answer", &theirs, &own).finalize().into_bytes().into(),
@@ -122,8 +128,12 @@ fn proof(secret: &[u8], side: &[u8], first: &Opening, second: &Opening) -> Hmac<
     mac.chain_update(side).chain_update(first).chain_update(second)
 }
 
-async fn check(stream: &mut (impl AsyncRead + Unpin), expected: Hmac<Sha256>) -> io::Result<()> {
+async fn read_proof(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Proof> {
     let mut proof = Proof::default();
     stream.read_exact(&mut proof).await?;
-    expected.verify_slice(&proof).map_err(|_| invalid("it does not have the same secret"))
+    Ok(proof)
+}
+
+fn check(proof: &Proof, expected: Hmac<Sha256>) -> io::Result<()> {
+    expected.verify_slice(proof).map_err(|_| invalid("it does not have the same secret"))
 }

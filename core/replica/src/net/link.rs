@@ -4,6 +4,7 @@
 use super::frames::{self, Frames};
 use super::handshake::{FIRST_SIGN, TOO_OLD, connect, in_time};
 use super::local::Local;
+use super::owner::is_own_user;
 use crate::codec::invalid;
 use crate::host::Link;
 use crate::identity::Card;
@@ -159,7 +160,14 @@ async fn open<S: Service>(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let stream = connect(address, local.id, Some(peer), &local.secret).await?;
+    let stream = match connect(address, local.id, Some(peer), &local.secret).await {
+        Err(refusal) if refusal.kind() == io::ErrorKind::InvalidData && local.trusts_own_user => {
+            let stream = connect(address, local.id, Some(peer), &[]).await?;
+            let is_trusted = is_own_user(stream.local_addr()?, stream.peer_addr()?).await;
+            is_trusted.then_some(stream).ok_or(refusal)?
+        }
+        connected => connected?,
+    };
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;

@@ -14,6 +14,8 @@ pub struct Local<S: Service> {
     pub incarnation: u64,
     /// Empty if the cluster has none.
     pub secret: Arc<[u8]>,
+    /// Whether a process of the same user needs no secret, where the system says whose process it is.
+    pub trusts_own_user: bool,
     pub inbox: Inbox<S>,
     pub budget: Budget,
     /// The maximum number of connections that peers and clients may open.

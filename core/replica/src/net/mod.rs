@@ -5,6 +5,8 @@ pub mod frames;
 
 mod handshake;
 
+mod owner;
+
 mod local;
 
 mod link;

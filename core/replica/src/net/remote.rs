@@ -2,6 +2,7 @@
 
 use super::frames::{self, Frames};
 use super::handshake::{connect, in_time};
+use crate::secret::Secret;
 use crate::service::Service;
 use crate::wire::{Ask, Cluster, Hello, Tell, ToHandle};
 use kvraft_engine::types::NodeId;
@@ -23,10 +24,9 @@ pub struct Remote {
 }
 
 impl Remote {
-    /// Connects to a server's `raft` address.
+    /// Connects to a server's `raft` address. Without `secret`, it shows that of the user, and then none.
     pub async fn connect<S: Service>(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let mut stream =
-            in_time(connect(address, NodeId(0), None, secret.unwrap_or_default())).await?;
+        let mut stream = in_time(open(address, secret.unwrap_or_default())).await?;
         frames::send(&mut stream, &Hello::Handle).await?;
         let (frames, runtime) = (Frames::new(stream), runtime::Handle::current().id());
         let mut remote = Self { frames, runtime, cluster: None };
@@ -77,4 +77,17 @@ impl Remote {
         }
         Ok(None)
     }
+}
+
+async fn open(address: &str, given: &[u8]) -> io::Result<TcpStream> {
+    // The file is read for each connection, because the first server may start later than its client.
+    if given.is_empty()
+        && let Ok(secret) = Secret::of_user()
+    {
+        match connect(address, NodeId(0), None, secret.expose().as_bytes()).await {
+            Err(refusal) if refusal.kind() == io::ErrorKind::InvalidData => {}
+            connected => return connected,
+        }
+    }
+    connect(address, NodeId(0), None, given).await
 }

@@ -7,6 +7,7 @@ use crate::wire::{self, Ask};
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
+use std::future::ready;
 use std::io;
 use std::sync::Arc;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, copy_bidirectional, duplex};
@@ -96,10 +97,22 @@ async fn both_sides_must_have_the_same_secret() {
         let (mut here, mut there) = duplex(64);
         let (dialled, answered) = tokio::join!(
             dial(&mut here, NodeId(1), Some(NodeId(2)), one.as_bytes()),
-            answer(&mut there, NodeId(2), other.as_bytes())
+            answer(&mut there, NodeId(2), other.as_bytes(), ready(false))
         );
         assert_eq!(dialled.is_ok(), one == other, "{one:?} and {other:?}");
         assert_eq!(answered.is_ok(), one == other, "{one:?} and {other:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_trusted_process_needs_no_secret_but_must_not_show_a_wrong_one() {
+    for (shown, is_admitted) in [("", true), ("a", true), ("b", false)] {
+        let (mut here, mut there) = duplex(64);
+        let (dialled, answered) = tokio::join!(
+            dial(&mut here, NodeId(1), None, shown.as_bytes()),
+            answer(&mut there, NodeId(2), b"a", ready(true))
+        );
+        assert_eq!([dialled.is_ok(), answered.is_ok()], [is_admitted; 2], "{shown:?}");
     }
 }
 
@@ -110,7 +123,7 @@ async fn a_proof_is_of_no_use_at_another_server() {
         let ((mut one, mut near), (mut far, mut three)) = (duplex(64), duplex(64));
         let (dialled, answered, _) = tokio::join!(
             async move { dial(&mut one, NodeId(1), Some(NodeId(2)), b"a").await },
-            async move { answer(&mut three, NodeId(3), b"a").await },
+            async move { answer(&mut three, NodeId(3), b"a", ready(false)).await },
             async move {
                 let mut opening = [0; 24];
                 near.read_exact(&mut opening).await?;
@@ -131,7 +144,7 @@ async fn a_proof_is_of_no_use_at_another_server() {
 async fn another_protocol_is_refused() {
     let (mut here, mut there) = duplex(64);
     here.write_all(b"GET / HTTP/1.1\r\n").await.expect("there is room");
-    let error = answer(&mut there, NodeId(2), b"").await.expect_err("it is no peer");
+    let error = answer(&mut there, NodeId(2), b"", ready(false)).await.expect_err("it is no peer");
     assert!(error.to_string().contains("another protocol"), "{error}");
 }
 

@@ -1,6 +1,6 @@
 //! Other executables and other users. Each is this test program again, as a process that runs one test.
 
-use crate::queue::{Cluster, Queue, push, texts};
+use crate::queue::{Cluster, Op, Queue, push, texts};
 use std::io::Write;
 use std::path::Path;
 use std::process::{self, Command};
@@ -51,4 +51,40 @@ async fn after_an_exit_without_stop_only_the_same_executable_starts_wherever_it_
     changed.expect("there is room");
     let refusal = run(&copy).await;
     assert!(refusal.contains("Start the earlier program"), "{refusal}");
+}
+
+#[tokio::test]
+async fn a_server_with_the_usual_options_lets_in_only_its_own_user() {
+    use kvraft_replica::Handle;
+    use std::os::unix::fs::MetadataExt;
+    use std::os::unix::process::CommandExt;
+    use std::time::Duration;
+
+    if let Ok(address) = env::var(TASK) {
+        let handle = Handle::<Queue>::remote([address], None);
+        // A refused handle tries again for ten seconds.
+        let call = tokio::time::timeout(Duration::from_secs(1), handle.execute(Op::Pop));
+        return println!("it got {:?}", call.await.ok().and_then(Result::ok));
+    }
+    let mut cluster = Cluster::new("users");
+    let server = cluster.start(1, &[1]);
+    push(&server, "private").await;
+    let test = "a_server_with_the_usual_options_lets_in_only_its_own_user";
+    // Unlike the path of the program, this one needs no right to enter a folder.
+    let client = || running("/proc/self/exe".as_ref(), test, cluster.member(1).raft);
+    if fs::metadata(&cluster.folder).expect("it is there").uid() == 0 {
+        let mut stranger = client();
+        stranger.uid(65534).gid(65534);
+        let printed = output(stranger).await;
+        assert!(printed.contains("it got None"), "{printed}");
+    } else {
+        eprintln!("Skipped the call of another user: only root can make it.");
+    }
+    assert_eq!(texts(&server).await, ["private"]);
+
+    // Like a program of 0.2.0, this one does not have the user's secret.
+    let mut homeless = client();
+    homeless.env("HOME", cluster.folder.join("nowhere"));
+    let printed = output(homeless).await;
+    assert!(printed.contains(r#"it got Some(Some("private"))"#), "{printed}");
 }

@@ -101,10 +101,10 @@ impl Config {
         let mut config = Self::parse(&text, path)
             .map_err(|Mistake { at, words }| format!("{name}:{}: {words}", line_of(&text, at)))?;
         if let SecretSource::Usual(file) = &config.secret_source {
-            if let Some(secret) = Secret::of_environment()? {
+            if let Some(secret) = secret::of_environment()? {
                 (config.secret, config.secret_source) = (Some(secret), SecretSource::Environment);
             } else if file.exists() {
-                let secret = Secret::read(file).map_err(|why| format!("{}: {why}", file.display()));
+                let secret = secret::read(file).map_err(|why| format!("{}: {why}", file.display()));
                 config.secret = Some(secret?);
             }
         }
@@ -139,7 +139,7 @@ impl Config {
             name: top.text("name", cluster_name)?.unwrap_or_default(),
             servers: servers(&top, text, folder)?,
             secret: top.text("secret_file", |file| {
-                Secret::read(&folder.join(file))
+                secret::read(&folder.join(file))
                     .map_err(|why| format!("The file that `secret_file` names is of no use: {why}"))
             })?,
             secret_source: top

@@ -8,7 +8,7 @@
 
 use super::reply::Refusal;
 use crate::config::Config;
-use crate::secret::Secret;
+use crate::secret::{self, Secret};
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{HeaderMap, StatusCode};
 use kvraft_replica::address::ip_of;
@@ -66,7 +66,7 @@ impl Guard {
             return Err(Refusal::new(StatusCode::FORBIDDEN, "foreign-page", message));
         }
         if let Some(secret) = &self.secret
-            && !bearer(headers).is_some_and(|shown| secret.matches(shown))
+            && !bearer(headers).is_some_and(|shown| secret::matches(secret, shown))
         {
             let message = "The secret is missing or wrong; send `Authorization: Bearer SECRET`.";
             let refusal = Refusal::new(StatusCode::UNAUTHORIZED, "wrong-secret", message);

@@ -13,7 +13,7 @@ use crate::http::connections::Connections;
 use crate::http::guard::{self, Guard};
 use crate::http::reply::{self, Refusal, Reply};
 use crate::open_files::OpenFiles;
-use crate::secret::Secret;
+use crate::secret::{self, Secret};
 use hyper::body::Incoming;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{Method, Request, StatusCode, Uri};
@@ -123,7 +123,9 @@ impl Door {
                 .extend(allowed.map(|(name, it)| (name, HeaderValue::from_static(it))));
             return Ok(reply);
         }
-        if !guard::bearer(request.headers()).is_some_and(|shown| self.secret.matches(shown)) {
+        if !guard::bearer(request.headers())
+            .is_some_and(|shown| secret::matches(&self.secret, shown))
+        {
             let message = "The secret is not that of the link which `kvraft-lab cluster` printed.";
             return Err(Refusal::new(StatusCode::FORBIDDEN, "wrong-secret", message));
         }
