@@ -3,9 +3,10 @@
 use crate::harness::{CALM, Ran, Servers, wait_until};
 use crate::wire::ask;
 use std::fs;
+use std::io::{BufRead, BufReader, Write};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 const SECRET: &str = "correct-horse-battery-staple";
 
@@ -74,6 +75,22 @@ fn a_store_without_a_secret_keeps_its_data_and_gets_a_private_one_at_a_restart()
     assert_eq!(Ran::of(&mut client, "").ok(), "1\n");
     Ran::of(client.env("KVRAFT_SECRET", SECRET), "").fails(65, "Rename it to KVRAFT_STORE_SECRET");
     Ran::of(client.env("KVRAFT_STORE_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
+}
+
+#[test]
+fn a_client_that_waits_finds_the_secret_of_a_store_that_starts_later() {
+    let mut servers = Servers::listed("late-secret", 1, CALM);
+    let mut client = without_secret(&servers, "client --timeout 100s");
+    let mut client = client.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("it runs");
+    let mut input = client.stdin.take().expect("it is a pipe");
+    let mut lines = BufReader::new(client.stdout.take().expect("it is a pipe")).lines();
+    // Its first line shows that it has read the configuration.
+    writeln!(input, "help\nput x 1").expect("it reads");
+    lines.next();
+    drop(input);
+    servers.start_as(1, without_secret(&servers, "serve --id 1"));
+    assert_eq!(lines.map_while(Result::ok).last().as_deref(), Some("OK"));
+    assert!(client.wait().expect("it is ours").success());
 }
 
 /// `serve` of 0.2.0 made the secret and the folder, and was ended by `kill -9`.

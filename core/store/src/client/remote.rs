@@ -1,7 +1,8 @@
 //! One server as a client sees it: an address, and a connection that is opened when it is needed.
 
-use crate::config::Config;
+use crate::config::{Config, SecretSource};
 use crate::http::guard;
+use crate::secret::{self, Secret};
 use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
@@ -13,6 +14,7 @@ use kvraft_engine::kv::VALUE_MAX;
 use kvraft_replica::address::Address;
 use serde_json::Value;
 use std::io;
+use std::path::PathBuf;
 use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::time::{self, Instant};
@@ -32,6 +34,8 @@ pub struct Remote {
     pub address: Address,
     /// The headers of every request: host, cluster and secret.
     headers: HeaderMap,
+    /// The file in which a server makes the secret, unless the user has given one.
+    secret_file: Option<PathBuf>,
     connection: Option<SendRequest<Full<Bytes>>>,
 }
 
@@ -43,12 +47,12 @@ impl Remote {
         if !config.name.is_empty() {
             headers.insert(&guard::CLUSTER, value(&config.name));
         }
-        if let Some(secret) = &config.secret {
-            let mut bearer = value(&format!("Bearer {}", secret.expose()));
-            bearer.set_sensitive(true);
-            headers.insert(header::AUTHORIZATION, bearer);
-        }
-        Self { address: address.clone(), headers, connection: None }
+        headers.extend(config.secret.as_ref().map(|it| (header::AUTHORIZATION, bearer(it))));
+        let secret_file = match &config.secret_source {
+            SecretSource::Usual(file) => Some(file.clone()),
+            SecretSource::Named(_) | SecretSource::Environment => None,
+        };
+        Self { address: address.clone(), headers, secret_file, connection: None }
     }
 
     /// Sends a request, and waits for the head of the response until `deadline`.
@@ -94,12 +98,23 @@ impl Remote {
             return Ok(kept);
         }
         let stream = TcpStream::connect(self.address.to_string()).await?;
+        // A server makes the secret before it listens, which may be after this client has started.
+        if let Some(secret) = self.secret_file.as_deref().and_then(|it| secret::read(it).ok()) {
+            self.headers.insert(header::AUTHORIZATION, bearer(&secret));
+        }
         stream.set_nodelay(true)?;
         let (sender, task) =
             http1::handshake(TokioIo::new(stream)).await.map_err(io::Error::other)?;
         tokio::spawn(task);
         Ok(sender)
     }
+}
+
+fn bearer(secret: &Secret) -> HeaderValue {
+    let text = format!("Bearer {}", secret.expose());
+    let mut value = HeaderValue::from_str(&text).expect("a secret is ASCII");
+    value.set_sensitive(true);
+    value
 }
 
 /// A GET of one of our paths.
