@@ -25,7 +25,7 @@ pub struct Options {
     pub snapshot_bytes: u64,
 }
 
-/// Runs the server until the disk or the port fails.
+/// Runs the server until Ctrl-C or SIGTERM, or until the disk or the port fails.
 pub fn serve(options: &Options) -> io::Result<()> {
     let Options { id, ref peers, ref folder, snapshot_bytes } = *options;
     let address = *peers.get(&id).ok_or_else(|| io::Error::other(format!("{id} is no peer")))?;
@@ -38,6 +38,10 @@ pub fn serve(options: &Options) -> io::Result<()> {
     options.has_fixed_members = true;
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
         let handle = kvraft_store::start(options, listener, vec![Box::new(Reporter(address))])?;
+        tokio::select! {
+            _ = handle.stopped() => {}
+            () = tokio_graceful::default_signal() => handle.stop(),
+        }
         let Stop::Failed(why) = handle.stopped().await else { return Ok(()) };
         Err(io::Error::other(why))
     })

@@ -70,7 +70,7 @@ fn the_bank_survives_faults() -> Result<(), Box<dyn Error>> {
     simulate()
 }
 
-/// Runs server `id`, counted from 1, until its standard input ends or it fails.
+/// Runs server `id`, counted from 1, until Ctrl-C, SIGTERM, the end of its input, or a failure.
 async fn serve(id: u32, folder: &str, addresses: &[String]) -> Result<(), Box<dyn Error>> {
     let members = (1..).zip(addresses).map(|(id, at)| Member::new(NodeId(id), at, "")).collect();
     let options = Options::new(NodeId(id), members, format!("{folder}/{id}"));
@@ -80,6 +80,7 @@ async fn serve(id: u32, folder: &str, addresses: &[String]) -> Result<(), Box<dy
     let stop = tokio::select! {
         stop = replica.stopped() => stop,
         _ = ended => replica.stop().await,
+        () = tokio_graceful::default_signal() => replica.stop().await,
     };
     if let kvraft_replica::Stop::Failed(why) = stop { Err(why.into()) } else { Ok(()) }
 }
@@ -121,9 +122,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     match &env::args().skip(1).collect::<Vec<_>>()[..] {
         [mode] if mode == "simulate" => simulate(),
         [mode] if mode == "demo" => demo().await,
-        [id, folder, addresses @ ..] if addresses.len() >= 3 => {
-            serve(id.parse()?, folder, addresses).await
-        }
+        [id, folder, all @ ..] if all.len() >= 3 => serve(id.parse()?, folder, all).await,
         _ => Err("the argument is `simulate` or `demo`".into()),
     }
 }
