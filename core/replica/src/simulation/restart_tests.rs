@@ -1,6 +1,7 @@
 //! Which program may start on a folder, in simulated clusters.
 
-use super::tests::{Cluster, for_clusters};
+use super::recorded::RELEASE;
+use super::tests::{Cluster, for_clusters, in_cluster};
 use crate::disk::folder::Folder;
 use crate::disk::last_program;
 use crate::failure::Cause;
@@ -41,14 +42,25 @@ fn a_clean_stop_without_a_majority_leaves_acknowledged_commands_to_the_same_prog
             follower.commit.plus(1) < leader.commit
         });
         world.keep_down(leader);
-        // The leader's last frames are lost.
-        world.cuts.insert((leader, follower), u64::MAX);
+        world.crash(follower);
+        world.run_until("it runs alone", |world| world.sites[follower].process.is_some());
         world.sites[follower].down_until = u64::MAX;
         world.send(follower, Incoming::Stop);
         world.run_until("it stops", |world| world.sites[follower].process.is_none());
         assert!(!starts(world, follower, other()));
         world.sites.iter_mut().for_each(|site| site.down_until = 0);
     });
+}
+
+#[test]
+fn three_servers_that_stop_at_once_while_clients_write_start_with_another_program() {
+    for seed in 0..8 {
+        in_cluster(seed, 3, |world| {
+            world.run(200 + seed * 7);
+            assert!(world.change_program_at_once(), "a server was refused");
+        });
+        RELEASE.set(0);
+    }
 }
 
 #[test]

@@ -194,6 +194,7 @@ pub struct World<W: Workload> {
     pub bugs: BugSet,
     /// The program of the servers that start now.
     pub program: Option<Program>,
+    pub is_apply_unchanged: bool,
     pub now: u64,
     pub sites: Vec<Site<W::Service>>,
     /// The sites in the operator's list. Any other is removed, or runs a copy.
@@ -223,6 +224,7 @@ impl<W: Workload> World<W> {
             doubts: None,
             bugs: BugSet::NONE,
             program: release::<W>(0),
+            is_apply_unchanged: false,
             now: 0,
             sites: Vec::new(),
             listed: Vec::new(),
@@ -401,6 +403,7 @@ impl<W: Workload> World<W> {
             call_timeout: Duration::from_millis(800),
             snapshot_bytes: self.snapshot_bytes,
             memory_bytes: self.memory_bytes,
+            is_apply_unchanged: self.is_apply_unchanged,
             ..Options::new(id, members, "")
         }
     }

@@ -59,7 +59,10 @@ async fn a_server_that_differs_keeps_its_vote_and_gives_no_answer_of_its_own() {
     assert_eq!(old[0].watch().unfit(), None);
 
     new.stop().await;
-    let unchecked = start::<Uncompared>(&cluster, 3, &THREE);
+    let mut options = cluster.options(3, &THREE);
+    cluster.start_with::<Uncompared>(options.clone()).expect_err("nothing would check its state");
+    options.is_apply_unchanged = true;
+    let unchecked = cluster.start_with::<Uncompared>(options).expect("it starts");
     execute(&unchecked, Op::Add(0)).await;
     assert!(
         unchecked.watch().unfit().is_none() && !cluster.folder.join("3/state-differs").exists()

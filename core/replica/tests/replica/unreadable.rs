@@ -112,6 +112,8 @@ impl<const VERSION: u32, const FAILS: bool> StateMachine for Sum<VERSION, FAILS>
 fn start_small<M: StateMachine>(cluster: &Cluster, id: u32) -> Replica<M> {
     let mut options = cluster.options(id, &[1, 2]);
     options.memory_bytes = 50_000;
+    // A server whose snapshots fail leaves its commands to the corrected program.
+    options.is_apply_unchanged = true;
     cluster.start_with(options).expect("it starts")
 }
 
