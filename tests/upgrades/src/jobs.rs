@@ -61,6 +61,8 @@ macro_rules! release {
                     addresses.map(|(id, at)| Member::new(NodeId(id), at, "")).collect();
                 let mut options = Options::new(all[at].id, all, folder.join(at.to_string()));
                 options.snapshot_bytes = snapshot_bytes;
+                // Elsewhere, a server cannot tell a peer without a secret from another user.
+                options.is_insecure = !cfg!(target_os = "linux");
                 let port = ports[at].try_clone().expect("it is open");
                 Replica::start(options, port).expect("it starts")
             }
