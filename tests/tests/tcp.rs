@@ -277,6 +277,13 @@ fn acknowledged_writes_survive_and_clients_see_one_order() {
         snapshots.len() == 3
             && snapshots.iter().all(|words| words.get(9).is_some_and(|at| at != "0"))
     });
+    #[cfg(unix)]
+    {
+        let mut server = cluster.processes.remove(&cluster.leader()).expect("it runs");
+        let kill = format!("kill -TERM {}", server.id());
+        process::Command::new("sh").args(["-c", &kill]).status().expect("there is a shell");
+        assert!(server.wait().expect("it is ours").success(), "SIGTERM is no clean stop");
+    }
 }
 
 #[test]
