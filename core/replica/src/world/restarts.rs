@@ -91,7 +91,9 @@ impl<W: Workload> World<W> {
         });
         if !is_accepted {
             self.use_release(0);
-            all.iter().for_each(|&at| self.sites[at].down_until = 0);
+            for &at in &all {
+                self.sites[at].down_until = 0;
+            }
             self.finish_calls();
             self.stop_cleanly(&all);
             self.clients.are_paused = false;
