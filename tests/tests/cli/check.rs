@@ -486,3 +486,18 @@ fn typed_bars_get_an_order_or_a_contradiction() {
     let (code, text) = printed("stale.txt", "|-Wx1-| |-Rx0-|");
     assert!(code == Some(1) && text.contains("line 1, columns 9 to 15: Rx0"), "{text}");
 }
+
+#[test]
+fn a_history_of_jepsen_that_continues_another_is_not_judged_alone() {
+    let history = |first: u32, operation: &str, value: &str| {
+        let event = |index, kind| {
+            format!("{{:index {index} :process 0 :type :{kind} :f :{operation} :value {value}}}\n")
+        };
+        event(first, "invoke") + &event(first + 1, "ok")
+    };
+    file("first.edn", &history(0, "write", "1"));
+    for (first, code) in [(2, 2), (0, 0)] {
+        file("second.edn", &history(first, "read", "nil"));
+        assert_eq!(check(&["first.edn", "second.edn"]).status.code(), Some(code));
+    }
+}

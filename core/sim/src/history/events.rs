@@ -53,6 +53,8 @@ pub struct Parsed {
     pub(super) has_registers: bool,
     /// Whether its times are those of a clock, and not lines or columns.
     pub(super) has_clock: bool,
+    /// Whether the `:index` of its first event says that earlier events are missing.
+    pub(super) begins_late: bool,
     /// Whether the caller has given the first value of all keys.
     pub(super) is_first_value_given: bool,
     /// If it is joined from several files: the position of each one's first call, and its name.
@@ -115,6 +117,8 @@ pub(super) struct Events {
     pub(super) is_lossy: bool,
     /// Whether a key or a value has lost bytes, so that different texts may look the same.
     pub(super) is_garbled: bool,
+    /// The `:index` of the first event that has one.
+    pub(super) first_index: Option<u64>,
     /// The last call of each process.
     processes: SortedMap<u64, Last>,
     /// Operations that are known not to have happened, in the order of their returns.
@@ -359,6 +363,7 @@ impl Events {
             premises: Premises::default(),
             has_registers: self.has_registers,
             has_clock: false,
+            begins_late: self.first_index.is_some_and(|index| index > 0),
             is_first_value_given: false,
             files: Vec::new(),
             shares_clients: false,

@@ -101,6 +101,11 @@ pub(super) fn take(
                 return Err(Wrong::Syntax(format!("`:{name}` only once")));
             }
             Some(at) => known[at] = Some(value),
+            None if let ("index", None, Datum::Number(index)) =
+                (name, events.first_index, &value) =>
+            {
+                events.first_index = index.parse().ok();
+            }
             None if ADDED.contains(&name) => {}
             None => stranger = stranger.or_else(|| Some(name.to_owned())),
         }

@@ -50,13 +50,15 @@ pub enum Relation {
 ///
 /// JSON Lines do not say where a run begins, so such a file is a part if another has one of its keys.
 /// Jepsen writes one file for each run, and typed bars are one example. Those are parts only if they
-/// have no client in common.
+/// have no client in common, or if the first `:index` of one is not 0.
 pub fn relations(all: &[&Parsed]) -> Vec<Relation> {
     let outlines: Vec<Outline<'_>> = all.iter().map(|it| Outline::of(it)).collect();
     let between = |one: &Outline<'_>, other: &Outline<'_>| {
         if !one.shares_key(other) {
             Relation::Alone
-        } else if one.parsed.has_clock || other.parsed.has_clock || !one.shares_client(other) {
+        } else if [one, other].iter().any(|it| it.parsed.has_clock || it.parsed.begins_late)
+            || !one.shares_client(other)
+        {
             Relation::Part
         } else {
             Relation::Rerun
