@@ -2,10 +2,10 @@
 //!
 //! That program may have acknowledged any command in the log, also one that this server has not applied,
 //! or does not know to be committed. So only the same program may apply the commands after the snapshot.
-//! A clean stop usually leaves none, but a follower that stops without a leader keeps its last commands.
+//! A clean stop usually leaves none. A server that stops without a majority keeps its last commands, even
+//! if it leads: a later leader may have committed them.
 //!
-//! Any program may use a folder without this file. A folder of 0.2.0 or earlier has none, and a leader
-//! removes the file if it stops with only commands that it has not committed.
+//! A folder of 0.2.0 or earlier has no such file, and any program may use it.
 
 use super::cursor::Cursor;
 use super::files::{self, refused};

@@ -31,16 +31,6 @@ impl<S: Service> Driver<S> {
         self.has_commands(self.applying.last, last)
     }
 
-    /// Whether the log has commands, and nobody was told a result of any. Only the leader of the term knows
-    /// that, also after it has stepped down: a follower may have missed a commit.
-    pub(super) fn has_only_unacknowledged_commands(&self) -> bool {
-        let (log, commit) = (self.raft.log(), self.raft.commit_index());
-        S::IS_OF_USER
-            && self.led_term == Some(self.raft.current_term())
-            && !self.has_commands(log.base().index, commit)
-            && self.has_commands(commit, log.last_index())
-    }
-
     /// An outvoted server takes none: a corrected program may reach the right state from its log.
     pub(super) fn owes_last_snapshot(&self) -> bool {
         self.closed_at().is_some()

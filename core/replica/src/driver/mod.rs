@@ -86,7 +86,7 @@ use fitness::Fitness;
 use handover::Stopping;
 use kvraft_engine::raft::{Effect, Effects, Envelope, Input, Server, WriteId};
 use kvraft_engine::rng::Rng;
-use kvraft_engine::types::{LogIndex, NodeId, Term};
+use kvraft_engine::types::{LogIndex, NodeId};
 use loans::Loans;
 use peers::Peers;
 use reads::Reads;
@@ -145,8 +145,6 @@ pub struct Driver<S: Service> {
     download: Option<Download<S>>,
     loans: Loans,
     stopping: Option<Stopping>,
-    /// The last term in which this process has committed an entry as leader.
-    led_term: Option<Term>,
     /// Why the state can no longer be used. The server stops at the next `check_state`.
     failure: Option<io::Error>,
     /// As it was last logged.
@@ -202,7 +200,6 @@ impl<S: Service> Driver<S> {
             Halt::Removed => self.watchers.removed(),
             Halt::Asked => {
                 self.writer.group.is_check = true;
-                self.writer.group.forgets_program = self.has_only_unacknowledged_commands();
                 self.flush();
             }
             Halt::Failed(_) => {}
@@ -269,9 +266,6 @@ impl<S: Service> Driver<S> {
         self.recheck_or_free_copy();
         self.tell_fitness(false);
         self.report_problem();
-        if self.raft.is_leader() && self.has_committed_in_term() {
-            self.led_term = Some(self.raft.current_term());
-        }
         self.hand_over()?;
         self.review();
         self.dispatch();

@@ -103,7 +103,6 @@ impl<S: Service> Driver<S> {
             download: None,
             loans: Loans::default(),
             stopping: None,
-            led_term: None,
             failure: None,
             problem: None,
             comparison: Comparison::default(),

@@ -1,7 +1,7 @@
 //! Passes writes to the worker of the log. Those that arrive during a sync are synced together.
 
 use super::Driver;
-use crate::disk::{Disk, Facts, files, last_program};
+use crate::disk::{Disk, Facts};
 use crate::host::Worker;
 use crate::identity::Identity;
 use crate::inbox::{Incoming, Synced};
@@ -21,8 +21,6 @@ pub struct Group<S: Service> {
     pub writes: Vec<Write<Proposal<S>>>,
     /// Whether to check the log's name, and to sync its header and its mark even without writes.
     pub is_check: bool,
-    /// Whether any program may use the folder once the writes are durable.
-    pub forgets_program: bool,
     /// These are as at the end of the last turn.
     number: u64,
     last: WriteId,
@@ -108,8 +106,7 @@ impl<S: Service> Driver<S> {
     /// Passes the group of this turn to the worker.
     pub(super) fn flush(&mut self) {
         let writer = &mut self.writer;
-        let Group { identity, writes, is_check, forgets_program, .. } =
-            std::mem::take(&mut writer.group);
+        let Group { identity, writes, is_check, .. } = std::mem::take(&mut writer.group);
         if identity.is_none() && writes.is_empty() && !is_check {
             return;
         }
@@ -122,7 +119,6 @@ impl<S: Service> Driver<S> {
         group.identity = identity.or(group.identity.take());
         group.writes.extend(writes);
         group.is_check |= is_check;
-        group.forgets_program |= forgets_program;
         (group.number, group.last, group.entry_bytes) =
             (writer.passed, writer.last, writer.entry_bytes);
         let snapshot = self.snapshots.file.as_ref().map(|file| file.checksum());
@@ -154,9 +150,6 @@ impl<S: Service> Shared<S> {
         let (took, log_bytes) = (began.elapsed(), disk.log_bytes());
         if group.is_check {
             disk.sync_mark()?;
-        }
-        if group.forgets_program {
-            files::remove(&*disk.folder, |name| name == last_program::FILE);
         }
         *locked(&self.disk) = Some(disk);
         let Group { number, last, entry_bytes, .. } = *group;

@@ -1,7 +1,6 @@
 //! Which program may start on a folder, in simulated clusters.
 
-use super::recorded::RELEASE;
-use super::tests::{Cluster, for_clusters, in_cluster};
+use super::tests::{Cluster, for_clusters};
 use crate::disk::folder::Folder;
 use crate::disk::last_program;
 use crate::failure::Cause;
@@ -53,14 +52,22 @@ fn a_clean_stop_without_a_majority_leaves_acknowledged_commands_to_the_same_prog
 }
 
 #[test]
-fn three_servers_that_stop_at_once_while_clients_write_start_with_another_program() {
-    for seed in 0..8 {
-        in_cluster(seed, 3, |world| {
-            world.run(200 + seed * 7);
-            assert!(world.change_program_at_once(), "a server was refused");
-        });
-        RELEASE.set(0);
-    }
+fn a_leader_that_stops_leaves_the_commands_that_it_has_not_committed_to_the_same_program() {
+    for_clusters(3, |world| {
+        let (leader, _) = world.roles();
+        // The followers store its commands, and their acknowledgements are lost.
+        for follower in (0..3).filter(|&at| at != leader) {
+            world.cuts.insert((follower, leader), u64::MAX);
+        }
+        world.run(20);
+        let status = world.status(leader).expect("it runs");
+        assert!(status.commit < status.last.index);
+        world.sites[leader].down_until = u64::MAX;
+        world.send(leader, Incoming::Stop);
+        world.run_until("it stops", |world| world.sites[leader].process.is_none());
+        assert!(!starts(world, leader, other()));
+        world.sites[leader].down_until = 0;
+    });
 }
 
 #[test]

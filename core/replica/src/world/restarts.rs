@@ -79,9 +79,9 @@ impl<W: Workload> World<W> {
         self.clients.are_paused = false;
     }
 
-    /// Returns false if a server was refused: it has stopped with a command whose fate it did not know.
-    /// The earlier program then runs once more, without clients.
-    pub fn change_program_at_once(&mut self) -> bool {
+    /// A server is refused if it has stopped with a command that it did not know to be committed. The
+    /// earlier program then runs once more, without clients.
+    pub fn change_program_at_once(&mut self) {
         let all = self.listed.clone();
         self.stop_cleanly(&all);
         let is_accepted = all.iter().all(|&at| {
@@ -102,7 +102,6 @@ impl<W: Workload> World<W> {
         for at in all {
             (self.sites[at].excuse, self.sites[at].down_until) = (None, 0);
         }
-        is_accepted
     }
 
     /// Pauses the clients, and waits until each server has applied all that any server has.
