@@ -21,8 +21,12 @@ pub fn write(folder: &dyn Folder, id: NodeId, sentence: &str) -> io::Result<()> 
     files::replace(folder, &name(id), |draft| draft.append(sentence.as_bytes())).map(drop)
 }
 
+pub fn is_noted(folder: &dyn Folder, id: NodeId) -> io::Result<bool> {
+    Ok(files::open(folder, &name(id))?.is_some())
+}
+
 pub fn require_none(folder: &dyn Folder, id: NodeId) -> io::Result<()> {
-    if files::open(folder, &name(id))?.is_none() {
+    if !is_noted(folder, id)? {
         return Ok(());
     }
     let why = format!(

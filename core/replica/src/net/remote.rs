@@ -2,6 +2,8 @@
 
 use super::frames::{self, Frames};
 use super::handshake::{connect, in_time};
+use super::owner::is_own_user;
+use crate::codec::invalid;
 use crate::secret::Secret;
 use crate::service::Service;
 use crate::wire::{Ask, Cluster, Hello, Tell, ToHandle};
@@ -26,7 +28,7 @@ pub struct Remote {
 impl Remote {
     /// Connects to a server's `raft` address. Without `secret`, it shows that of the user, and then none.
     pub async fn connect<S: Service>(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let mut stream = in_time(open(address, secret.unwrap_or_default())).await?;
+        let mut stream = in_time(open(address, secret)).await?;
         frames::send(&mut stream, &Hello::Handle).await?;
         let (frames, runtime) = (Frames::new(stream), runtime::Handle::current().id());
         let mut remote = Self { frames, runtime, cluster: None };
@@ -79,9 +81,9 @@ impl Remote {
     }
 }
 
-async fn open(address: &str, given: &[u8]) -> io::Result<TcpStream> {
+async fn open(address: &str, given: Option<&[u8]>) -> io::Result<TcpStream> {
     // The file is read for each connection, because the first server may start later than its client.
-    if given.is_empty()
+    if given.is_none_or(<[u8]>::is_empty)
         && let Ok(secret) = Secret::of_user()
     {
         match connect(address, NodeId(0), None, secret.expose().as_bytes()).await {
@@ -89,5 +91,13 @@ async fn open(address: &str, given: &[u8]) -> io::Result<TcpStream> {
             connected => return connected,
         }
     }
-    connect(address, NodeId(0), None, given).await
+    let stream = connect(address, NodeId(0), None, given.unwrap_or_default()).await?;
+    // Any user of this machine can listen at a free port, and a server without a secret proves nothing.
+    let (near, far) = (stream.local_addr()?, stream.peer_addr()?);
+    if given.is_none() && far.ip().to_canonical().is_loopback() && !is_own_user(near, far).await {
+        return Err(invalid(
+            "it has no secret, and may belong to another user. To use it, give an empty secret",
+        ));
+    }
+    Ok(stream)
 }

@@ -5,7 +5,7 @@ use crate::codec::invalid;
 use crate::disk::files::wrong;
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load};
-use crate::disk::{self, LOG, differs};
+use crate::disk::{self, LOG, differs, lost_folder};
 use crate::failure::{Cause, Failure};
 use crate::identity::Identity;
 use crate::loss::{self, Loss};
@@ -120,8 +120,10 @@ impl<'a> Survivor<'a> {
         Ok(Self {
             membership: disk::membership(&content.durable)
                 .or_else(|| identity.as_ref().map(|it| Membership::new(ids(&it.founders)))),
-            // A blank server may have lost its disk.
-            is_known: loaded.log != Log::BeyondRepair && !content.is_blank(),
+            // A blank server may have lost its disk, and a peer has said so of one with the note.
+            is_known: loaded.log != Log::BeyondRepair
+                && !content.is_blank()
+                && !lost_folder::is_noted(folder, owner)?,
             loss: content.loss,
             difference: differs::read(folder)?.map(|note| note.sentence),
             identity: identity.filter(|_| !content.is_blank()),

@@ -46,7 +46,8 @@ async fn it_stops_when_a_member_starts_later_and_keeps_what_it_has_acknowledged(
     push(&cluster.start(1, &[1]), "b").await;
     cluster.start(2, &[1, 2]);
     assert_stops_for_good(&cluster).await;
-    Replica::<Queue>::restore(&[cluster.folder.join("1")], &cluster.options(3, &[3]))
-        .expect("it is whole");
+    let report = Replica::<Queue>::restore(&[cluster.folder.join("1")], &cluster.options(3, &[3]));
+    let report = report.expect("it is whole").join(" ");
+    assert!(report.contains("are missing, even if they were acknowledged"), "{report}");
     assert_eq!(texts(&cluster.start(3, &[3])).await, ["b"]);
 }

@@ -88,3 +88,33 @@ async fn a_server_with_the_usual_options_lets_in_only_its_own_user() {
     let printed = output(homeless).await;
     assert!(printed.contains(r#"it got Some(Some("private"))"#), "{printed}");
 }
+
+#[tokio::test]
+async fn a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_user() {
+    use kvraft_replica::Handle;
+    use std::os::unix::fs::MetadataExt;
+    use std::os::unix::process::CommandExt;
+    use std::time::Duration;
+
+    if let Ok(address) = env::var(TASK) {
+        let (usual, open) =
+            (Handle::<Queue>::remote([&address], None), Handle::remote([&address], Some(b"")));
+        let call = usual.execute(Op::Push("private".into()));
+        _ = tokio::time::timeout(Duration::from_secs(1), call).await;
+        push(&open, "public").await;
+        return;
+    }
+    let cluster = Cluster::new("open-server");
+    if fs::metadata(&cluster.folder).expect("it is there").uid() != 0 {
+        return eprintln!("Skipped: only root can call as another user.");
+    }
+    let mut options = cluster.options(1, &[1]);
+    options.is_insecure = true;
+    let server = cluster.start_with::<Queue>(options).expect("it starts").handle();
+    push(&server, "own").await;
+    let test = "a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_user";
+    let mut stranger = running("/proc/self/exe".as_ref(), test, cluster.member(1).raft);
+    stranger.uid(65534).gid(65534);
+    let printed = output(stranger).await;
+    assert_eq!(texts(&server).await, ["own", "public"], "{printed}");
+}
