@@ -26,7 +26,7 @@ const ARROWS: [(&str, &[&str]); 32] = [
     ("tape", &["meter"]),
     ("canon", &["types"]),
     ("reason", &["types"]),
-    ("raft", &["types", "reason", "rng", "meter", "tape", "sorted", "canon"]),
+    ("raft", &["types", "reason", "rng", "hash", "meter", "tape", "sorted", "canon"]),
     ("kv", &["types", "reason", "raft", "hash", "meter", "table", "sorted", "canon"]),
     (
         "sim",

@@ -5,7 +5,7 @@
 //! because a driver that skips one breaks a promise. Events and the reasons for refusals only
 //! report what happened, and new ones may be added: match those with `_`.
 
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::log::{Conflict, Entries, Payload, Snapshot};
 use super::membership::Membership;
 use super::message::{Envelope, ReadId};

@@ -2,7 +2,7 @@
 //! a field is missing. So there, an envelope that names its cluster begins with a mark in place of its
 //! sender. An envelope without a cluster has the form of the first release.
 
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::message::{Envelope, Message};
 use super::stored_form::next;
 use crate::types::{NodeId, Term};

@@ -1,7 +1,7 @@
 //! What other modules may read of a server.
 
 use super::bug::BugSet;
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::config::Config;
 use super::limits::Limits;
 use super::log::{Log, Snapshot};

@@ -2,7 +2,7 @@
 //! leadership transfer. Most come in pairs of request and response. A response is a message like
 //! any other; no call waits for it.
 
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::log::{Conflict, Entries};
 use super::membership::Membership;
 use crate::types::{EntryId, LogIndex, NodeId, Term};

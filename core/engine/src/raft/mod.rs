@@ -207,6 +207,7 @@ mod invariants;
 mod impossible;
 
 mod cluster;
+mod cluster_id;
 
 mod receive;
 
@@ -249,7 +250,7 @@ mod getters;
 mod quiet;
 
 pub use bug::{BugId, BugSet};
-pub use cluster::ClusterId;
+pub use cluster_id::ClusterId;
 pub use config::{Config, ConfigError};
 pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,

@@ -1,7 +1,7 @@
 //! How a program starts a server, and why that can fail.
 
 use super::bug::BugSet;
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::config::{Config, ConfigError};
 use super::membership::Membership;
 use super::server::Server;

@@ -2,7 +2,7 @@
 //! about its disk. The state that exists only in one role is in `role.rs`.
 
 use super::bug::BugSet;
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::config::Config;
 use super::effects::WriteId;
 use super::limits::{Limits, SizeOf};

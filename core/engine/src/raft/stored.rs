@@ -1,6 +1,6 @@
 //! What a server reads from its disk when it starts.
 
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::effects::Write;
 use super::log::{Entry, Snapshot};
 use super::membership::Membership;

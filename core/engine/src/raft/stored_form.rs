@@ -1,7 +1,7 @@
 //! A [`Durable`] as serde's data. A format without field names, such as postcard, cannot tell whether
 //! a field is missing. So there, a state with founders or a cluster begins with a mark in place of its term.
 
-use super::cluster::ClusterId;
+use super::cluster_id::ClusterId;
 use super::log::{Entry, Snapshot};
 use super::membership::Membership;
 use super::stored::Durable;

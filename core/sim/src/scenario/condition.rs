@@ -1,7 +1,7 @@
 //! Conditions: statements that a scenario can wait for or require, about the state of a run or
 //! about what has just happened in it.
 
-use super::CallPattern;
+use super::call_pattern::CallPattern;
 use crate::check::linearizability::{self, Verdict};
 use crate::check::{Property, Report};
 use crate::sim::{Address, Client, Event, Node, Status, Summary, World};

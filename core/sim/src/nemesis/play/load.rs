@@ -34,8 +34,6 @@ listed!(
 const ELECTION_TIMEOUTS: u64 = 60;
 /// The number of them after which an operator looks for a server that disrupts the others.
 const SLOW_ELECTION_TIMEOUTS: u64 = 10;
-/// Time for about a hundred calls of a client, which may lose its session again and again.
-pub const ENTRIES_PER_CLIENT: u64 = 4000;
 /// The most retries of a call while a Clerk looks for the leader.
 const RETRIES: u64 = 80;
 /// More bytes than any entry of a workload has in a message.

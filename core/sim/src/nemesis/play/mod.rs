@@ -43,6 +43,9 @@ const PROGRAM_STREAM: u64 = 16;
 /// With this stream, the seeds that `tests/search.rs` keeps have the Clerks with which they failed.
 const CLERKS_STREAM: u64 = 42;
 
+/// Time for about a hundred calls of a client, which may lose its session again and again.
+const ENTRIES_PER_CLIENT: u64 = 4000;
+
 impl Nemesis {
     /// The cluster of a seed of version 2 or later.
     pub(super) fn swarm(Seed { version, number: seed }: Seed, bugs: BugSet) -> Self {
@@ -84,7 +87,7 @@ impl Nemesis {
             swarm: None,
             finding: None,
         };
-        let (agenda, target, entries_per_client) = (Vec::new(), None, load::ENTRIES_PER_CLIENT);
+        let (agenda, target, entries_per_client) = (Vec::new(), None, ENTRIES_PER_CLIENT);
         nemesis.swarm = Some(Box::new(Swarm {
             cluster,
             plan,

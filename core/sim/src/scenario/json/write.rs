@@ -203,7 +203,7 @@ fn condition(it: &Condition) -> Value {
     let mut set = |key: &str, part: Value| put(&mut value, key, part);
     match it {
         Condition::Leader { server, term } => {
-            set("leader", json!(server.map_or("any".to_owned(), |server| server.to_string())));
+            set("leader", name_or_any(*server));
             if let Some(term) = term {
                 set("term", json!(term.0));
             }
@@ -212,9 +212,7 @@ fn condition(it: &Condition) -> Value {
             set("role", json!(role.word()));
             set("server", name(&server));
         }
-        Condition::Truncated(server) => {
-            set("truncated", json!(server.map_or("any".to_owned(), |server| server.to_string())));
-        }
+        Condition::Truncated(server) => set("truncated", name_or_any(*server)),
         Condition::Waiting { client, ticks } => {
             set("waiting", name(&client));
             set("for", json!(ticks));
@@ -270,6 +268,10 @@ fn condition(it: &Condition) -> Value {
         Condition::Not(inner) => set("not", condition(inner)),
     }
     Value::Object(value)
+}
+
+fn name_or_any(server: Option<impl fmt::Display>) -> Value {
+    json!(server.map_or("any".to_owned(), |server| server.to_string()))
 }
 
 /// Writes a condition that concerns a number of servers.
