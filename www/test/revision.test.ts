@@ -99,15 +99,16 @@ test('a session without a seed has the latest revision, and a later one is refus
   expect(new Session({}).revision()).toBe(LATEST_REVISION);
   expect(JSON.parse(new Session({}).export())).toMatchObject({ revision: LATEST_REVISION });
   expect(() => new Session({ revision: LATEST_REVISION + 1 })).toThrow('The revision cannot be 5; from 1 to 4.');
-  expect(readOptions('?revision=4').problems).toEqual([
-    { name: 'revision', value: '4', expected: 'expected.revision' },
+  expect(readOptions('?revision=5').problems).toEqual([
+    { name: 'revision', value: '5', expected: 'expected.revision' },
   ]);
 });
 
 test.each([
-  ['', 3],
-  ['?servers=3', 3],
-  ['?preset=lab', 3],
+  ['', 4],
+  ['?servers=3', 4],
+  ['?preset=lab', 4],
+  ['?revision=3', 3],
   ['?revision=1', 1],
   ['?seed=7', undefined],
   ['?seed=7&preset=lab', undefined],

@@ -138,7 +138,7 @@ fn new_seeds_have_servers_that_count_starts_in_their_votes_as_by_default() {
 #[test]
 fn new_seeds_start_programs_grow_from_one_founder_and_wipe_founders() {
     let (mut wiped, mut sole_wiped, mut late) = (0, 0, 0);
-    for number in 0..400 {
+    for number in 0..800 {
         let mut nemesis = Nemesis::of(Seed::new(Version::V5, number), BugSet::NONE);
         nemesis.run();
         let (world, steps) = (nemesis.session().world(), nemesis.export().steps);

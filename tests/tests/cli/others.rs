@@ -242,17 +242,17 @@ fn explore_goes_past_a_skipped_judge_and_its_replay_does_too() {
 
 #[test]
 fn a_seed_of_the_latest_search_is_replayed_and_shrunk_by_its_name() {
-    let found = object(&["explore", "--seeds", "v4:0..30", "--bug", "vote-twice", "--json"]);
+    let found = object(&["explore", "--seeds", "v5:0..30", "--bug", "vote-twice", "--json"]);
     let (first, file) = (&found["findings"][0], path("v2-run.json"));
-    let seed = format!("v4:{}", first["seed"]);
-    assert_eq!(found["search"], 4);
+    let seed = format!("v5:{}", first["seed"]);
+    assert_eq!(found["search"], 5);
     assert_eq!(first["replay"], format!("kvraft-lab replay {seed} --bug vote-twice"));
     let again =
         object(&["replay", &seed, "--bug", "vote-twice", "--json", "--export", text(&file)]);
     assert_eq!(again["finding"]["sentence"], first["sentence"]);
     assert_eq!(object(&["run", text(&file), "--json"])["hash"], again["hash"]);
     assert_eq!(lab(&["shrink", text(&file), "--trials", "20"]).status.code(), Some(0));
-    assert_eq!(object(&["explore", "--for", "1s", "--json"])["search"], 4);
+    assert_eq!(object(&["explore", "--for", "1s", "--json"])["search"], 5);
 }
 
 #[test]
