@@ -37,7 +37,10 @@ test("the search, its seeds and its findings have the run's bugs @tools @journey
   await expect(page.locator('[data-finding], [data-testid=explore-seeds]')).toHaveCount(0);
 });
 
-test('a finding that no checker reports has its own name, opens with its sentence, and shrinks @tools @journey', async ({ lab, page }) => {
+test('a finding that no checker reports has its own name, opens with its sentence, and shrinks @tools @journey', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?seed=7&lang=zh-CN&bugs=read-unconfirmed');
   await lab.dialog('explorer');
   await page.getByTestId('explore-first').fill('v4:0');

@@ -473,7 +473,11 @@ test('a grown cluster refills its only founder, and its added servers store thei
   cluster.wait(300);
   const stored = [1, 2].map((id) => JSON.parse(JSON.stringify(cluster.disks.get(id).state())));
   equal([stored[0].cluster, new Durable(stored[1]).state().cluster], [undefined, 5387633496028479]);
-  throws(() => new Durable(stored[1]).apply({ kind: 'persist-cluster', id: 1, cluster: 7 }), 'another cluster', 'write-out-of-order');
+  throws(
+    () => new Durable(stored[1]).apply({ kind: 'persist-cluster', id: 1, cluster: 7 }),
+    'another cluster',
+    'write-out-of-order',
+  );
 
   cluster.servers.delete(1);
   cluster.disks.delete(1);
