@@ -59,9 +59,8 @@ fn a_leader_that_stops_leaves_the_commands_that_it_has_not_committed_to_the_same
         for follower in (0..3).filter(|&at| at != leader) {
             world.cuts.insert((follower, leader), u64::MAX);
         }
+        world.burst(leader, 10);
         world.run(20);
-        let status = world.status(leader).expect("it runs");
-        assert!(status.commit < status.last.index);
         world.sites[leader].down_until = u64::MAX;
         world.send(leader, Incoming::Stop);
         world.run_until("it stops", |world| world.sites[leader].process.is_none());

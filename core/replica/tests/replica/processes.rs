@@ -105,13 +105,13 @@ async fn a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_us
         return;
     }
     let cluster = Cluster::new("open-server");
-    if fs::metadata(&cluster.folder).expect("it is there").uid() != 0 {
-        return eprintln!("Skipped: only root can call as another user.");
-    }
     let mut options = cluster.options(1, &[1]);
     options.is_insecure = true;
     let server = cluster.start_with::<Queue>(options).expect("it starts").handle();
     push(&server, "own").await;
+    if fs::metadata(&cluster.folder).expect("it is there").uid() != 0 {
+        return eprintln!("Skipped: only root can call as another user.");
+    }
     let test = "a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_user";
     let mut stranger = running("/proc/self/exe".as_ref(), test, cluster.member(1).raft);
     stranger.uid(65534).gid(65534);
