@@ -15,8 +15,11 @@ export const TARGET = 'wasm32-unknown-unknown';
 /** @typedef {{ name: string, folder: string, features: string[], options?: string[] }} Module */
 /** @typedef {'serve' | 'small'} Profile of Cargo.toml */
 
-/** The answers take a few ms, so their size matters more than the simulator's speed. */
-const SMALLEST = ['--config', 'profile.small.package.kvraft-sim.opt-level="z"'];
+/** The answers take a few ms, so their size matters more than the speed of the engine and the simulator. */
+const SMALLEST = ['engine', 'sim'].flatMap((name) => [
+  '--config',
+  `profile.small.package.kvraft-${name}.opt-level="z"`,
+]);
 /** A driver spends most of its time in the conversions. This level makes them a tenth faster, for 6 kB with gzip. */
 const FAST_BINDINGS = ['--config', 'profile.small.package.kvraft-wasm.opt-level="s"'];
 

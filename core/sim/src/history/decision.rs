@@ -10,7 +10,7 @@ use crate::check::linearizability::{
     check_other_keys, is_linearizable, judge_calls_within, judge_keys_within,
 };
 use kvraft_engine::kv::Answer;
-use std::collections::BTreeSet;
+use kvraft_engine::sorted::sort_by_order;
 
 /// The steps for each operation of a key that is only counted.
 const STEPS_TO_COUNT: u64 = 500;
@@ -93,7 +93,10 @@ impl Parsed {
     ) {
         let later = self.history.after_first_values();
         let calls = later.as_ref().unwrap_or(&self.history.calls);
-        count.all = calls.iter().map(|it| it.command.key()).collect::<BTreeSet<_>>().len();
+        let mut keys: Vec<_> = calls.iter().map(|it| it.command.key()).collect();
+        sort_by_order(&mut keys, Ord::cmp);
+        keys.dedup();
+        count.all = keys.len();
         let steps = |operations: usize| STEPS_TO_COUNT * (operations as u64 + 100);
         for (operations, verdict) in check_other_keys(calls, failing, steps, semantics, budget) {
             let may_be_explained = |budget: &mut Budget<'_>| {
