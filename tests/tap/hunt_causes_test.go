@@ -120,7 +120,7 @@ func TestATableOfTheServiceMayHaveTheNameOfAVariableOfRaft(t *testing.T) {
 		t.Fatal(err)
 	}
 	setenv(t, "KVRAFT_BUG", "duplicates-by-equality")
-	tap(t, folder, "-hunt -seeds 20 -faults late-request -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
+	tap(t, folder, "-hunt -jobs 1 -seeds 20 -faults late-request -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
 }
 
 func TestATraceKeepsItsReportWithoutItsSource(t *testing.T) {

@@ -216,7 +216,7 @@ func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 
 func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
 	t.Parallel()
-	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-seeds 60 -failfast -tries=0 -json").exits(1).finding("twice")
+	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-jobs 1 -seeds 60 -failfast -tries=0 -json").exits(1).finding("twice")
 	o := outcome{t: t, file: f.Trace}.trace().says(`^\{"t":\d+,"e":"run"`, "maxraftstate", `"reachedCodes":\["tap-reached-`)
 	for _, call := range regexp.MustCompile(`"e":"call","client":(\d+),.*"op":"append".*"value":"(\w)`).FindAllStringSubmatch(o.says(`"op":"append"`).output, -1) {
 		if call[1][0]-'1' != call[2][0]-'a' {
@@ -347,7 +347,7 @@ func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {
 func TestAServiceGetsLargeSnapshotsToo(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(variant(t, "len(rf.snapshot), 256)", "len(rf.snapshot), 1400)"), "..", "kvraft")
-	huntIn(t, folder, "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -failfast -tries 20").exits(1).
+	huntIn(t, folder, "snapshot-cut-short", "-jobs 1 -seeds 60 -faults snapshot,partition -failfast -tries 20").exits(1).
 		says("writes a value of more than", "Look at your Raft first")
 }
 

@@ -45,7 +45,7 @@ func TestABlockHasAPathFromHereTheColoursAndTheFlagsOfTheTap(t *testing.T) {
 func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "log-not-persisted")
-	tap(t, "lab/raft", "-hunt -seeds 60 -faults crash -tries=0 -failfast").exits(1).lacks("\x1b").
+	tap(t, "lab/raft", "-hunt -seeds 3 -faults crash -tries=0").exits(1).lacks("\x1b").
 		says(`Finding 1\. Visible failure: .*\nprobable cause: .*\nviolated property \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `Replay: .* -replay .* -o `)
 	// Without a crash this mistake does no damage, so the verdict stays.
 	setenv(t, "KVRAFT_BUG", "vote-not-persisted")
