@@ -24,7 +24,7 @@ const JOURNEY = /@journey\b/;
 const TOOLS = /@tools\b/;
 /** The tests that need Go or the command. */
 const TAP = /@tap\b/;
-/** Each key, text and view by itself. What people do most, and what we promise, is tested without these. */
+/** Each key, text and view by itself, and further cases of slow tests. What people do most, and what we promise, is tested without these. */
 const DETAILS = /@details\b/;
 /** Every state of the page in each theme, language and size, looked at by axe and by measures. */
 const LOOKS = /@looks\b/;

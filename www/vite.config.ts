@@ -70,6 +70,7 @@ export default defineConfig({
       { name: 'bindings', description: 'needs the module kvraft-wasm/server; group page' },
       { name: 'tools', description: "needs the tools' module or git, or tests the debugger's screens or our scripts" },
       { name: 'runs', description: 'plays long runs, or many' },
+      { name: 'long', description: 'takes minutes, and guards no promise' },
       { name: 'lint', description: 'tests the checks themselves' },
     ],
     setupFiles: ['src/i18n/english.ts', 'test/same-random.ts', 'test/file-reader.ts'],

@@ -140,6 +140,7 @@ fn long_values_are_refused_before_their_snapshots_could_exceed_the_limit() {
 }
 
 #[test]
+#[ignore = "long: it makes 300 branches of a run with 5,000 calls"]
 fn branches_share_the_earlier_actions_and_count_against_the_limit() {
     let _turn = turn();
     let mut session = after(plain(3, 1), &puts(5000, 5, "get x"));

@@ -59,7 +59,9 @@ test('the editor says if the browser refuses the text that has passed', async ({
   await expect(editorOf(page).locator('.standing')).toContainText('The browser cannot keep');
 });
 
-test('the search of a stage finds what no script does, with its values, its hints and its run', async ({ page }) => {
+test('the search of a stage finds what no script does, with its values, its hints and its run @details', async ({
+  page,
+}) => {
   const keepsRole = 'const { role } = this; this.seeTerm(request.term); this.role = role;';
   await page.goto('./?lang=en#build&stage=lead');
   await check(page, solution('lead', ['this.seeTerm(request.term); // of the candidate', keepsRole]), 'stayed leader');
@@ -90,7 +92,7 @@ test('a failure has its steps, its lines with their values, and hints, and can b
   await expect(page.getByTestId('check-verdict')).toContainText('acknowledged', LONG);
 });
 
-test('a syntax error, an exception and an endless loop are shown at their line', async ({ page }) => {
+test('a syntax error, an exception and an endless loop are shown at their line @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=vote');
   for (const [statement, expected] of [
     ['let = = 1;', 'cannot be loaded'],
@@ -121,7 +123,7 @@ test('a store on our Raft is built in a frame of course notes, and serves the fo
   await expect(live.getByText('what your own store holds')).toBeVisible();
 });
 
-test('the editor completes and explains the names of the starter', async ({ page }) => {
+test('the editor completes and explains the names of the starter @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=vote');
   await write(page, 'class Raft extends Server {\n  onStart() {\n    \n}}');
   await codeOf(page).press('ArrowUp');
@@ -159,7 +161,7 @@ async function askAllHints(page: Page): Promise<void> {
   }
 }
 
-test('after the last hint our solution helps on, and the own text is kept', async ({ page }) => {
+test('after the last hint our solution helps on, and the own text is kept @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=lead');
   await write(page, '// mine');
   await askAllHints(page);
@@ -172,7 +174,7 @@ test('after the last hint our solution helps on, and the own text is kept', asyn
   await expect(codeOf(page)).toHaveText('// mine');
 });
 
-test('Back stays in Build, and a link without solutions stays so', async ({ page }) => {
+test('Back stays in Build, and a link without solutions stays so @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=vote&solutions=off');
   await page.getByTestId('stage-lead').click();
   await page.getByTestId('stage-copy').click();
@@ -188,7 +190,7 @@ test('Back stays in Build, and a link without solutions stays so', async ({ page
   await expect(page.getByRole('button', { name: /our (methods|solution)/ })).toHaveCount(0);
 });
 
-test('a link opens our solution beside the reader’s own text, unless solutions are off', async ({ page }) => {
+test('a link opens our solution beside the reader’s own text, unless solutions are off @details', async ({ page }) => {
   await page.goto('./?lang=en#build&solution&solutions=off');
   await write(page, '// mine');
   await expect(editorOf(page)).not.toContainText('solution.mjs');

@@ -36,11 +36,11 @@ function readStep(page: Page) {
   });
 }
 
-for (const [language, window] of [
-  ['en', WINDOWS.laptop],
-  ['zh-CN', WINDOWS.phone],
+for (const [language, window, tag] of [
+  ['en', WINDOWS.laptop, ' @details'],
+  ['zh-CN', WINDOWS.phone, ''],
 ] as const) {
-  test(`the main button and the answers lead from the bare address through the course: ${language}`, async ({
+  test(`the main button and the answers lead from the bare address through the course: ${language}${tag}`, async ({
     lab,
     page,
   }) => {

@@ -65,7 +65,7 @@ test('a finding shows the line that caused it', async ({ page }) => {
   await expect(page.locator('kvraft-own-result')).toContainText('raft.mjs:12', { timeout: 45_000 });
 });
 
-test('a hunt shows the line that cut the log, and its trace quotes only such lines', async ({ page }) => {
+test('a hunt shows the line that cut the log, and its trace quotes only such lines @details', async ({ page }) => {
   const cut = 'this.log.length = prevLogIndex; this.log.push(...entries); this.out.save.log = this.log;';
   const correct = readFileSync(new URL('../programs/raft.mjs', import.meta.url), 'utf8');
   const text = correct.replace('if (first >= 0)', `if (this.snapshot.index === 0) { ${cut} } else $&`);

@@ -217,7 +217,7 @@ test('a hunt that sees only a deviation does not say that it found nothing @deta
   );
 });
 
-test('no finding is called fixed while its cause shows as a deviation', async ({ page }) => {
+test('no finding is called fixed while its cause shows as a deviation @details', async ({ page }) => {
   const sample = readFileSync(new URL('../../www/public/sample-hunt.jsonl', import.meta.url), 'utf8');
   // The module makes its decisions in each try, so shrinking them would use up all 1,200 tries.
   const failing = sample.replaceAll(/.*"e":"decision".*\n/g, '');

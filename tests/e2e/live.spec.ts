@@ -58,7 +58,7 @@ test('the header says when the code has stopped', async ({ page }) => {
   await expect(page.getByTestId('live-pill')).toContainText('Your code is running');
 });
 
-test('an action in the past makes a branch, and undo takes one back', async ({ page, troubles }) => {
+test('an action in the past makes a branch, and undo takes one back @details', async ({ page, troubles }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(NODE);
@@ -81,7 +81,7 @@ test('an action in the past makes a branch, and undo takes one back', async ({ p
   expect(troubles).toEqual([]);
 });
 
-test('a message is held by mouse, and a drawn partition names the servers from S0', async ({ page }) => {
+test('a message is held by mouse, and a drawn partition names the servers from S0 @details', async ({ page }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(NODE);
@@ -98,7 +98,7 @@ test('a message is held by mouse, and a drawn partition names the servers from S
   await expect(live.output).toContainText('✓ partition 0 1 | 2 3 4');
 });
 
-test('a broken promise leads to its finding and back, and the next build gets the same actions', async ({
+test('a broken promise leads to its finding and back, and the next build gets the same actions @details', async ({
   page,
   context,
 }) => {
@@ -157,7 +157,7 @@ test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phon
   expect(troubles).toEqual([]);
 });
 
-test('the reader plays on from a step of the hunt’s finding', async ({ page }) => {
+test('the reader plays on from a step of the hunt’s finding @details', async ({ page }) => {
   test.slow();
   const live = new LivePage(page);
   await live.open();

@@ -41,7 +41,8 @@ const IN_LIVE_RUN: Record<string, (live: LivePage) => Promise<void>> = {
 };
 
 for (const [name, press] of Object.entries(IN_LIVE_RUN)) {
-  test(`after an edit, ${name} runs the new text`, async ({ page, troubles }) => {
+  const tag = name === 'Run the new code' ? '' : ' @details';
+  test(`after an edit, ${name} runs the new text${tag}`, async ({ page, troubles }) => {
     const live = new LivePage(page);
     await page.goto(`./${EDITOR}`);
     await run(page, saying('first'), 'live');
@@ -54,7 +55,7 @@ for (const [name, press] of Object.entries(IN_LIVE_RUN)) {
   });
 }
 
-test('after an edit, Run it live and Hunt for bugs run the new text, and a result is stale until an undo', async ({
+test('after an edit, Run it live and Hunt for bugs run the new text, and a result is stale until an undo @details', async ({
   page,
 }) => {
   await page.goto(`./${EDITOR}`);
@@ -73,7 +74,9 @@ test('after an edit, Run it live and Hunt for bugs run the new text, and a resul
   await expect(page.getByTestId('own-headline')).toContainText('Error: oh', LONG);
 });
 
-test('an action after an edit keeps the earlier actions, and code that cannot be loaded says so', async ({ page }) => {
+test('an action after an edit keeps the earlier actions, and code that cannot be loaded says so @details', async ({
+  page,
+}) => {
   const live = new LivePage(page);
   await page.goto(`./${EDITOR}`);
   await run(page, saying('first'), 'live');
@@ -90,7 +93,7 @@ test('an action after an edit keeps the earlier actions, and code that cannot be
   expect(await live.saved('save')).toMatch(/put x 1[^]*put y 2/);
 });
 
-test('outside the editor, a button runs the text as the editor has left it', async ({ page }) => {
+test('outside the editor, a button runs the text as the editor has left it @details', async ({ page }) => {
   await page.goto('./?lang=en#build');
   await run(page, NODE);
   await expectPass(page);
@@ -115,7 +118,7 @@ test('a success holds only for the text that was checked', async ({ page }) => {
   await expect(stale).toBeHidden();
 });
 
-test('a failed check stays during the fix, and is played on with the new text', async ({ page }) => {
+test('a failed check stays during the fix, and is played on with the new text @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=repair');
   await write(page, solution('repair', ['if (this.log.termAt(index) === entry.term) continue;', '']));
   await page.getByTestId('editor-check').click();
@@ -126,7 +129,7 @@ test('a failed check stays during the fix, and is played on with the new text', 
   await expectOutput(page, 'second');
 });
 
-test('our solution leaves the progress, the stage and the kept runs as they are', async ({ page }) => {
+test('our solution leaves the progress, the stage and the kept runs as they are @details', async ({ page }) => {
   await page.goto('./?lang=en#build');
   await write(page, '// mine');
   await page.goto('./?lang=en#build&stage=lead&solution');
@@ -187,7 +190,7 @@ test('Delete removes the runs of its own text, not those of another with that na
   await expect.poll(runs).toBe(2);
 });
 
-test('the link to our solution opens the edited copy again, and offers the original', async ({ page }) => {
+test('the link to our solution opens the edited copy again, and offers the original @details', async ({ page }) => {
   await page.goto('./?lang=en#build&solution');
   await prepend(page, '// my edit\n');
   await page.goto('./icon.svg');
@@ -200,7 +203,7 @@ test('the link to our solution opens the edited copy again, and offers the origi
   expect(await keysOf(page, 'draft')).toHaveLength(2);
 });
 
-test('a build that is dropped on the finding of a scenario plays it to its end, also after a reload', async ({
+test('a build that is dropped on the finding of a scenario plays it to its end, also after a reload @details', async ({
   page,
 }) => {
   const live = new LivePage(page);
@@ -219,7 +222,7 @@ test('a build that is dropped on the finding of a scenario plays it to its end, 
   await expect(live.headline).toContainText('Yours did what the paper says', LONG);
 });
 
-test('a build that is dropped on an exception of a live run is played up to there', async ({ page }) => {
+test('a build that is dropped on an exception of a live run is played up to there @details', async ({ page }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(THROWING);
@@ -234,7 +237,7 @@ test('a build that is dropped on an exception of a live run is played up to ther
   await expect(live.subline).toContainText('No property is violated', LONG);
 });
 
-test('a build that is dropped on a failed test runs that test with that seed', async ({ page }) => {
+test('a build that is dropped on a failed test runs that test with that seed @details', async ({ page }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(starterWith(''));
@@ -252,7 +255,7 @@ test('a build that is dropped on a failed test runs that test with that seed', a
   await expect(controls.getByRole('combobox')).toHaveValue('InitialElection3A');
 });
 
-test('a .wasm build that is dropped on a failed run gets its test and its seed', async ({ page }) => {
+test('a .wasm build that is dropped on a failed run gets its test and its seed @details', async ({ page }) => {
   const failing = (text: string): Buffer =>
     hunting(
       `{"e":"run","servers":3,"first":0,"test":"Hunt","seed":0}
@@ -273,7 +276,7 @@ for (const [place, address] of [
   ['the page', '?lang=en#own-raft'],
   ['the editor', EDITOR],
 ] as const) {
-  test(`a build that is dropped on a finding of a hunt in ${place} is hunted for it, under any name`, async ({
+  test(`a build that is dropped on a finding of a hunt in ${place} is hunted for it, under any name @details`, async ({
     page,
   }) => {
     const [live, hunt] = [new LivePage(page), page.locator('kvraft-hunt')];

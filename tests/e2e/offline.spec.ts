@@ -56,7 +56,7 @@ test("the host's policy holds at every visit, and allows the page's own scripts"
   expect(hasRun).toBe(false);
 });
 
-test('large files are cached at their first use, and then by later versions too', async ({ page, host, address }) => {
+test('large files are cached at their first use, and then by later versions too @details', async ({ page, host, address }) => {
   await page.goto(address + EDITOR);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   await expect.poll(() => large(page)).toContain('editor');
@@ -118,7 +118,7 @@ test('after one visit the simulation works without a network, and all else once 
   expect(await downloaded(page.getByTestId('download-html'))).toContain('<kvraft-lab');
 });
 
-test('without a network the search says what is missing, unless it has been used before', async ({ page, host, address }) => {
+test('without a network the search says what is missing, unless it has been used before @details', async ({ page, host, address }) => {
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   for (const [isDown, text] of [[true, 'could not be loaded'], [false, 'Multi-Paxos'], [true, 'Multi-Paxos']] as const) {
@@ -180,7 +180,7 @@ test('a new version is offered, waits, and reloads only the tab that accepts it'
   await expect.poll(() => versions(page), { timeout: 30_000 }).toHaveLength(1);
 });
 
-test("a release folder below the site's worker does not reload, and caches the parts that it has used", async ({ page, address }) => {
+test("a release folder below the site's worker does not reload, and caches the parts that it has used @details", async ({ page, address }) => {
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   await page.goto(`${address}v1.0.0/${EDITOR}`);
@@ -193,7 +193,7 @@ test("a release folder below the site's worker does not reload, and caches the p
   expect(await versions(page)).toHaveLength(2);
 });
 
-test('a host in the middle of an update causes no mix of versions', async ({ page, host, address }) => {
+test('a host in the middle of an update causes no mix of versions @details', async ({ page, host, address }) => {
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   // The new list is there, but one of its files is missing.
@@ -231,7 +231,7 @@ test('a page in a frame caches nothing', async ({ page, host, address }) => {
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });
 
-test('a visit fills a cache again that another site of the origin has deleted', async ({ page, host, address }) => {
+test('a visit fills a cache again that another site of the origin has deleted @details', async ({ page, host, address }) => {
   const count = () => page.evaluate(async (name) => (await (await caches.open(name)).keys()).length, cache!);
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);

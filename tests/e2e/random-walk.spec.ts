@@ -113,8 +113,9 @@ for (let seed = FIRST; seed < END; seed++) {
   test.describe(() => {
     const locale = seed % 4 === 3 ? 'zh-CN' : 'en-US';
     test.use({ viewport: SIZES[seed % SIZES.length]!, locale, contextOptions: { reducedMotion: 'reduce' } });
+    const tag = seed === FIRST ? '' : ' @details';
 
-    test(`random walk ${seed} has no error, draws the run, and keeps it`, async ({ page, browser, uncaught }) => {
+    test(`random walk ${seed} has no error, draws the run, and keeps it${tag}`, async ({ page, browser, uncaught }) => {
       test.setTimeout(300_000);
       page.on('dialog', (dialog) => void dialog.accept());
       page.on('popup', (other) => void other.close());

@@ -365,7 +365,8 @@ test.describe('what replaces a run says so, and the way back outlasts a reload:'
   }
 
   for (const [name, replace] of Object.entries(REPLACING)) {
-    test(name, async ({ page }) => {
+    const tag = ['Settings', 'a pasted link', 'a dropped file'].includes(name) ? '' : ' @details';
+    test(name + tag, async ({ page }) => {
       await threePuts(page);
       await goTo(page, 1100);
       await put(page, 'city', 'Oslo');

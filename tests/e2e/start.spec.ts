@@ -159,7 +159,10 @@ test('the page works without the tools, and work that needs them continues when 
   });
 });
 
-test('after an edit the page does not use the old tools, and it reports a failed build', async ({ start, page }) => {
+test('after an edit the page does not use the old tools, and it reports a failed build @details', async ({
+  start,
+  page,
+}) => {
   const waitWithHistory = async (): Promise<void> => {
     await Promise.all([page.waitForEvent('load'), start.finish('page')]);
     await page.evaluate("document.querySelector('kvraft-app').ready");

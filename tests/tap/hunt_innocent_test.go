@@ -134,6 +134,7 @@ func TestARaftOf2021MayGoOnWhereItWas(t *testing.T) {
 
 // The tap takes a field by its name for the base of the log. Here that field never changes.
 func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for name, placeholder := range map[string]string{"with its index": "index", "without": "0"} {
 		t.Run(name, func(t *testing.T) {
@@ -173,6 +174,7 @@ func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
 }
 
 func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
+	long(t)
 	for name, call := range map[string]string{
 		"once":              "ok := rf.peers[peer].Call(method, args, &reply)",
 		"until it succeeds": "ok := false\n\tfor !ok {\n\t\tok = rf.peers[peer].Call(method, args, &reply)\n\t}",
@@ -190,6 +192,7 @@ func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
 }
 
 func TestALockThatServersShareGivesNoVerdictOfADeadlock(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t)
 	edit(t, folder, "raft.go", "// the loop of the ticker", "\n\t\tprinting.Lock()\n\t\ttime.Sleep(5 * time.Millisecond)\n\t\tprinting.Unlock()", "type durable", "var printing sync.Mutex\n\ntype durable")

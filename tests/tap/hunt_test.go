@@ -345,6 +345,7 @@ func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {
 }
 
 func TestAServiceGetsLargeSnapshotsToo(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := filepath.Join(variant(t, "len(rf.snapshot), 256)", "len(rf.snapshot), 1400)"), "..", "kvraft")
 	huntIn(t, folder, "snapshot-cut-short", "-jobs 1 -seeds 60 -faults snapshot,partition -failfast -tries 20").exits(1).

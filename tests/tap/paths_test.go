@@ -171,6 +171,7 @@ func TestAFlagLeavesTheSourceOut(t *testing.T) {
 
 // From the paths of a service, of a Clerk and of a refusal that changes nothing, to the line.
 func TestTheFirstPlace(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for _, each := range [][4]string{
 		{"kvraft1", "waits-by-index", "trail-displaced", filepath.Base(placeOf("../kvraft1/rsm/rsm.go", "w.id == op.Id"))},

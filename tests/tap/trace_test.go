@@ -88,6 +88,7 @@ func TestOtherWaysToWriteTheSame(t *testing.T) {
 }
 
 func TestServerProcessesBecomeGoroutines(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t)
 	check(os.CopyFS(filepath.Dir(folder), os.DirFS("testdata/processes")))
@@ -97,6 +98,7 @@ func TestServerProcessesBecomeGoroutines(t *testing.T) {
 
 // The lab's applier changes lastApplied without the lock, and the tap reads it.
 func TestTheRaceDetectorSeesOnlyTheStudentsRaces(t *testing.T) {
+	long(t)
 	tap(t, "lab/raft", "-race -virtual -run Snapshot").lacks("DATA RACE").says("2 of 2 tests passed")
 	tap(t, "lab/raft", "-race -run Snapshot3D").lacks("DATA RACE").says("1 of 1 test passed")
 	setenv(t, "KVRAFT_BUG", "unlocked-getstate")

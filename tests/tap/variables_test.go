@@ -13,6 +13,7 @@ func TestASecondLockThatGuardsNoVariable(t *testing.T) {
 }
 
 func TestAVariableUnderAnotherLockIsNotShown(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t, "dead      int32", "dead int32; logMu sync.Mutex",
 		"func (rf *Raft) Kill()", "func (rf *Raft) Clear() { rf.logMu.Lock(); defer rf.logMu.Unlock(); rf.log = nil }; func (rf *Raft) Kill()")
@@ -29,6 +30,7 @@ func TestABooleanRole(t *testing.T) {
 }
 
 func TestAFlagNamesAVariable(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t, "lastApplied", "delivered")
 	o := tapAlone(t, folder, "-virtual -run 3C").exits(0).says(`-virtual -run 3C -vars applied=delivered\n`)
@@ -70,6 +72,7 @@ func (rf *Raft) put(e Entry) {
 }
 
 func TestAStaleLastIndexCutsNothing(t *testing.T) {
+	long(t)
 	t.Parallel()
 	tap(t, withLastIndex(t), "-virtual -run Rejoin|Snapshot3D|Persist").exits(0).lacks("kvraft-tap:").trace().lacks(`"state".*"last"`)
 	// This one follows every append, but also late requests, which remove nothing.

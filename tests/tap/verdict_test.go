@@ -63,6 +63,7 @@ func TestAHuntDoesNotSayNeverOfWhatItCannotObserve(t *testing.T) {
 }
 
 func TestAGoHuntReportsAnOutputThatCannotBeWritten(t *testing.T) {
+	long(t)
 	t.Parallel()
 	if _, err := os.Stat("/dev/full"); err != nil {
 		t.Skip("only Linux has /dev/full")

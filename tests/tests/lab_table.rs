@@ -1,5 +1,6 @@
 //! The table of the lab's tests on our servers, with each bug of the museum.
-//! `UPDATE_GOLDENFILES=1 cargo test --test lab_table` writes the files in `tests/lab-tests` again.
+//! `UPDATE_GOLDENFILES=1 cargo test --test lab_table -- --include-ignored` writes the files in
+//! `tests/lab-tests` again.
 
 use kvraft_core::course::{Gap, Mismatch, Part, Row, Verdict};
 use kvraft_core::raft::{BugId, BugSet};
@@ -51,6 +52,7 @@ fn is_as_stored(part: Part) {
 }
 
 #[test]
+#[ignore = "long: it plays each test with each bug, and logs grow without a limit"]
 fn the_table_without_snapshots_is_as_stored() {
     is_as_stored(Part::Service);
 }

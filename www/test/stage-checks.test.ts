@@ -4,21 +4,14 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test, vi } from 'vitest';
 
-import { BACK, HINTED, MISTAKES, NOTED, VARIANTS } from '../../tests/stages/mistakes.ts';
+import { MISTAKES, NOTED, VARIANTS } from '../../tests/stages/mistakes.ts';
 import { ADAPTER, onlyStore, solution, SOLUTIONS, STAGE_IDS } from '../../tests/stages/solution.ts';
 import { ruleOf } from '../src/own-raft/editor/hints.ts';
 import { cutSolution } from '../src/own-raft/editor/solution-cut.ts';
-import { SEED_FACTOR } from './seeds.ts';
 import { firstFailure, isSearch, nodesOf, scriptsUpTo, stageOf, tools, upTo } from './stage-runs.ts';
+import { IS_WIDE, SEARCH_SEEDS, SEEDS } from './stage-seeds.ts';
 
-const [FIRST = 0, END = 0] = (process.env['KVRAFT_SEEDS'] ?? `0..${Math.ceil(SEED_FACTOR / 4)}`)
-  .split('..')
-  .map(Number);
-const SEEDS = Array.from({ length: END - FIRST }, (_, at) => FIRST + at);
 const STEERED = scriptsUpTo('snapshots');
-/** A learner gets the searches of seed 0. They take long, so only a wider run has others. */
-const IS_WIDE = process.env['KVRAFT_SEEDS'] !== undefined;
-const SEARCH_SEEDS = IS_WIDE ? SEEDS : [0];
 const SEARCHES = upTo('snapshots').filter(isSearch);
 const SEARCHES_OF_RAFT = upTo('restart').filter(isSearch);
 const OF_RAFT = STEERED.filter((check) => !/^(store|once|snapshots-(store|once|known-client))/.test(check));
@@ -30,19 +23,6 @@ test.each(STAGE_IDS.slice(0, -2))('the solution of %s passes its stage, and fail
   const failure = firstFailure(nodes, upTo(next).slice(upTo(stage).length));
   expect(failure?.code).not.toBe('stage-not-reached');
   expect(stageOf(failure?.check ?? '')).toBe(next);
-});
-
-test.each(STAGE_IDS.slice(0, -1))('a second solution passes the stage %s if it stops there', (stage) => {
-  const [nodes, notes] = [nodesOf(cutSolution(SOLUTIONS.second, STAGE_IDS, stage) + ADAPTER), [] as string[]];
-  expect(firstFailure(nodes, scriptsUpTo(stage), [0], notes)).toBeUndefined();
-  expect(firstFailure(nodes, [`${stage}-search`], SEARCH_SEEDS, notes)).toBeUndefined();
-  expect(notes).toEqual([]);
-});
-
-test('the last solution passes every stage', () => {
-  const nodes = nodesOf(solution('hunt') + ADAPTER);
-  expect(firstFailure(nodes, STEERED, SEEDS.slice(1))).toBeUndefined();
-  expect(firstFailure(nodes, upTo('hunt'))).toBeUndefined();
 });
 
 test('a store alone passes on our Raft, whose checks are left out', () => {
@@ -76,33 +56,6 @@ test.for(MISTAKES)('%s', ([, stage, check, code, ...edits]) => {
   const failure = firstFailure(nodesOf(solution(stage, ...edits) + ADAPTER), scriptsUpTo(stage));
   expect([failure?.check, failure?.code?.replace('stage-', '')], failure?.text).toEqual([check, code]);
   expect(ruleOf(failure?.code ?? '') === undefined).toBe(code === 'ended');
-});
-
-test.for(HINTED)('%s: it fails in %s, with the hints of %s', ([, stage, rule, ...edits]) => {
-  const failure = firstFailure(nodesOf(solution(stage, ...edits) + ADAPTER), [
-    ...scriptsUpTo(stage),
-    `${stage}-search`,
-  ]);
-  expect([stageOf(failure?.check ?? ''), ruleOf(failure?.code ?? '')?.id], failure?.text).toEqual([stage, rule]);
-});
-
-test.for([
-  ['a leader that it has not voted for', 'this.votedFor !== null && this.votedFor !== from && this.currentTerm > 2'],
-  ['every leader that it has not voted for', 'this.votedFor !== from'],
-  ['a request without entries after a new term', 'entries.length === 0 && this.currentTerm > 2'],
-  [
-    'a request that begins before its last entry',
-    'entries.length > 0 && this.log.termAt(prevLogIndex + 1) < entries[0].term',
-  ],
-  ['index 0 beside a log', 'prevLogIndex === 0 && this.log.lastIndex > 0 && this.log.termAt(1) !== entries[0]?.term'],
-])('a follower that refuses %s gets a hint about the follower', ([, condition]) => {
-  const refusal = ['if (!fits) return', `if (!fits || (${condition})) return`] as const;
-  const failureOf = (back: string) =>
-    firstFailure(nodesOf(solution('repair', refusal, [BACK, back]) + ADAPTER), upTo('repair'));
-  const failure = failureOf('this.nextIndex[from] = Math.max(1, request.prevLogIndex);');
-  expect(ruleOf(failure?.code ?? '')?.hints[0]?.en, failure?.text).toMatch(/follower.*(right|refuse)/);
-  // Without that limit, the leader's code throws, and an exception has no hints.
-  expect(failureOf(BACK)?.text).toMatch(/look at the follower/);
 });
 
 test.for(NOTED)('%s, with a note in %s', ([, check, code, ...edits]) => {

@@ -93,6 +93,7 @@ export const STEPS = [
   { name: 'sample notes', group: 'notes', needs: ['vite build'], run: () => built(buildSamples) },
   { name: 'peers', group: 'peers', locks: 'native', run: () => clippy('--package=kvraft-peers') },
   { name: 'tools vitest', group: 'tools', needs: ['wasm build'], run: () => moduleTests(vitestFiles('tools')) },
+  { name: 'long vitest', group: 'long', needs: ['wasm build'], run: () => moduleTests(vitestFiles('long')) },
   { name: 'vitest', group: 'page', needs: ['wasm build'], run: () => moduleTests(vitestFiles()) },
   { name: 'long runs', group: 'runs', needs: ['wasm build'], run: () => moduleTests(vitestFiles('runs')) },
   { name: 'bindings build', needs: ['wasm build'], locks: 'wasm', publishes: true, run: buildBindings },

@@ -122,6 +122,7 @@ fn a_correct_machine_passes_and_a_seed_repeats_its_run() {
 }
 
 #[test]
+#[ignore = "long: it simulates nine runs with large values"]
 fn large_values_and_a_hash_map_that_is_only_kept_are_no_mistake() {
     simulation(Some(Mistake::Bulky)).seeds(0..9).run().expect("it is correct");
 }
