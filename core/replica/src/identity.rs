@@ -272,7 +272,12 @@ impl Identity {
     /// The log has this number too, so that neither file can be replaced by that of another folder.
     /// It changes only while the server is blank.
     pub fn seal(&self) -> u64 {
-        fingerprint(&(self.folders.get(&self.id), ids(&self.founders)))
+        self.seal_of(self.id)
+    }
+
+    /// The seal of the folder with which this identity knows a server.
+    pub fn seal_of(&self, server: NodeId) -> u64 {
+        fingerprint(&(self.folders.get(&server), ids(&self.founders)))
     }
 
     /// Whether a log belongs to this identity, as far as its format tells.

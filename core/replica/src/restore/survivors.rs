@@ -24,6 +24,8 @@ struct Survivor<'a> {
     last: EntryId,
     /// None if the file is damaged, or does not belong to the log.
     identity: Option<Identity>,
+    /// The seal in its log, by which the identity of a peer can tell its cluster.
+    seal: u64,
     membership: Option<Membership>,
     loss: Option<Loss>,
     /// Whether `last` and `loss` tell all that its server has acknowledged.
@@ -60,12 +62,18 @@ pub fn newest<'a, S: Service>(
     require_one_cluster(&survivors)?;
     let usable = survivors.iter().rev().filter(|it| it.last > EntryId::ZERO);
     // Each server must choose the same one, in whatever order it is given the folders.
-    let Some(best) =
-        usable.max_by_key(|it| (it.last, it.difference.is_none(), it.is_known, Reverse(it.owner)))
-    else {
+    let Some(best) = usable.max_by_key(|it| {
+        let is_of_cluster = it.is_of_cluster(&survivors);
+        (it.last, is_of_cluster, it.difference.is_none(), it.is_known, Reverse(it.owner))
+    }) else {
         let why = problems.join("; ");
         return Err(invalid(format!("{why}. Use another server's folder, or a backup")));
     };
+    if !best.is_of_cluster(&survivors) {
+        let why = "is the newest, but may be of another cluster: it has no usable identity, and no \
+                   other folder knows it. Name only the folders whose state you want";
+        return Err(wrong(best.folder.path(), why));
+    }
     let mut lines: Vec<String> = problems.iter().map(|line| format!("{line}.")).collect();
     if let Some(what) = &best.difference {
         if folders.len() > 1 {
@@ -124,6 +132,7 @@ impl<'a> Survivor<'a> {
             is_known: loaded.log != Log::BeyondRepair
                 && !content.is_blank()
                 && !lost_folder::is_noted(folder, owner)?,
+            seal: loaded.content.ties.seal,
             loss: content.loss,
             difference: differs::read(folder)?.map(|note| note.sentence),
             identity: identity.filter(|_| !content.is_blank()),
@@ -132,6 +141,14 @@ impl<'a> Survivor<'a> {
             last,
             damage,
         })
+    }
+
+    /// Whether it is known to be of the one cluster whose entries these folders have.
+    fn is_of_cluster(&self, all: &[Self]) -> bool {
+        let mut identities = all.iter().filter_map(|it| it.identity.as_ref());
+        self.identity.is_some()
+            || identities.any(|it| it.seal_of(self.owner) == self.seal)
+            || all.iter().all(|it| std::ptr::eq(it, self) || it.last == EntryId::ZERO)
     }
 }
 
@@ -155,7 +172,7 @@ fn require_one_cluster(survivors: &[Survivor]) -> io::Result<()> {
 /// Every acknowledged write was on a majority. If the folders share a server with each majority, the
 /// newest has them all.
 fn missing(best: &Survivor, survivors: &[Survivor]) -> Vec<String> {
-    let known = survivors.iter().filter(|it| it.is_known);
+    let known = survivors.iter().filter(|it| it.is_known && it.is_of_cluster(survivors));
     let votes: BTreeMap<_, _> =
         known.map(|it| (it.owner, it.loss.and_then(|loss| loss.beyond(best.last)))).collect();
     if best.membership.as_ref().is_some_and(|it| loss::are_conclusive(&votes, it)) {

@@ -128,6 +128,27 @@ async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
 }
 
 #[tokio::test]
+async fn a_folder_without_its_identity_is_restored_only_beside_folders_that_know_it() {
+    let (mut own, mut other) = (Cluster::new("known"), Cluster::new("unknown"));
+    push(&own.start(1, &[1]), "own").await;
+    let handle = [1, 2].map(|id| other.start(id, &[1, 2]));
+    for _ in 0..20 {
+        push(&handle[0], "other").await;
+    }
+    own.stop_all().await;
+    other.stop_all().await;
+    std::fs::write(other.folder.join("2/identity"), "damaged").expect("it is there");
+    let new = Cluster::new("known-new");
+    let restore = |first: &Cluster| {
+        let sources = [first.folder.join("1"), other.folder.join("2")];
+        Replica::<Queue>::restore(&sources, &new.options(1, &[1]))
+    };
+    let refusal = restore(&own).expect_err("the longer log is of another cluster");
+    assert!(refusal.to_string().contains("may be of another cluster"), "{refusal}");
+    restore(&other).expect("S1 knows the folder of S2");
+}
+
+#[tokio::test]
 async fn a_burst_of_one_remote_handle_leaves_room_for_another() {
     // Without a majority, calls keep their connections.
     let mut cluster = Cluster::new("burst");
