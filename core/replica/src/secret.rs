@@ -70,8 +70,10 @@ impl Secret {
     pub fn made_for_user() -> io::Result<Self> {
         let folder = folder_of_user()?;
         let path = folder.join(FILE);
-        let created = create_private(&folder).and_then(|()| Self::create(&path));
-        created.map_err(|error| cannot("write", &path, &error))?;
+        if !path.exists() {
+            let created = create_private(&folder).and_then(|()| Self::create(&path));
+            created.map_err(|error| cannot("write", &path, &error))?;
+        }
         Self::read_private(&path)
     }
 

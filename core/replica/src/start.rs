@@ -7,7 +7,7 @@ use crate::driver::Driver;
 use crate::host::{Host, Job, Link, Worker};
 use crate::inbox::{Inbox, Incoming};
 use crate::members::ids;
-use crate::net::{self, Local, TcpLink};
+use crate::net::{self, Key, Local, TcpLink};
 use crate::options::Options;
 use crate::program::Program;
 use crate::random;
@@ -41,7 +41,7 @@ pub fn start<S: Service>(
     watchers: Vec<Box<dyn Watcher<S>>>,
 ) -> io::Result<Running<S>> {
     check_members(&options)?;
-    let (secret, trusts_own_user) = admission(&options, listener.local_addr()?)?;
+    let key = admission(&options, listener.local_addr()?)?;
     let id = options.id;
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
@@ -49,16 +49,8 @@ pub fn start<S: Service>(
     let (sender, incoming) = mpsc::unbounded_channel();
     let (budget, inbox) = (Budget(options.memory_bytes), Inbox(sender));
     let transit = Arc::new(Transit::new(budget));
-    let local = Local {
-        id,
-        incarnation: random::number()?,
-        secret,
-        trusts_own_user,
-        inbox,
-        budget,
-        connections_max,
-        transit,
-    };
+    let local =
+        Local { id, incarnation: random::number()?, key, inbox, budget, connections_max, transit };
     let workers = Worker::ALL.into_iter().map(|worker| start_worker(worker, local.inbox.clone()));
     let (workers, threads): (_, Vec<_>) = workers.collect::<io::Result<_>>()?;
     let host = Box::new(Process { local: local.clone(), workers });
@@ -96,18 +88,18 @@ pub fn check_members(options: &Options) -> io::Result<()> {
     Err(io::Error::new(io::ErrorKind::InvalidInput, why))
 }
 
-/// The secret that the server demands, and whether that is the secret of its user.
-fn admission(options: &Options, address: SocketAddr) -> io::Result<(Arc<[u8]>, bool)> {
+/// The key that the server demands.
+fn admission(options: &Options, address: SocketAddr) -> io::Result<Key> {
     let given = options.secret.as_deref().unwrap_or_default();
     if !given.is_empty() || options.is_insecure {
-        return Ok((given.into(), false));
+        return Ok(Key::Given(given.into()));
     } else if address.ip().to_canonical().is_loopback() {
         // A secret that no other process knows keeps strangers out, too.
         let secret = Secret::made_for_user().or_else(|error| {
             log::warn!("{error}. Set `Options::secret` if other processes cannot connect");
             Secret::random()
         })?;
-        return Ok((secret.expose().as_bytes().into(), true));
+        return Ok(Key::OfUser(secret));
     }
     let why = format!(
         "{address} is not on loopback, so other machines could read and write: set \

@@ -12,7 +12,6 @@ use sha2::Sha256;
 use std::io;
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
-use tokio::net::TcpStream;
 
 /// It changes when earlier servers can no longer take part.
 const VERSION: [u8; 4] = *b"KVT3";
@@ -39,25 +38,6 @@ type Proof = [u8; 32];
 /// Fails if `work` takes longer than [`PATIENCE`].
 pub async fn in_time<T>(work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
     tokio::time::timeout(PATIENCE, work).await?
-}
-
-/// Connects to the server `peer` at an address, or to any that is there.
-pub async fn connect(
-    address: &str,
-    id: NodeId,
-    peer: Option<NodeId>,
-    secret: &[u8],
-) -> io::Result<TcpStream> {
-    let mut stream = TcpStream::connect(address).await?;
-    // If no process listens at the port, the system may choose the same port for this side, and
-    // connect it to itself.
-    if stream.local_addr()? == stream.peer_addr()? {
-        return Err(io::ErrorKind::ConnectionRefused.into());
-    }
-    // Each frame is written as a whole, so waiting for more data would only cost time.
-    stream.set_nodelay(true)?;
-    dial(&mut stream, id, peer, secret).await?;
-    Ok(stream)
 }
 
 /// The side that has opened the connection. Another server than `peer` gets no proof: a process at

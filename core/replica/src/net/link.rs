@@ -1,10 +1,11 @@
 //! The connection on which a server sends to one peer. While the peer is down, it dials again and
 //! again, and frames are dropped.
 
+use super::dialling::{connect, connect_as_user};
 use super::frames::{self, Frames};
-use super::handshake::{FIRST_SIGN, TOO_OLD, connect, in_time};
+use super::handshake::{FIRST_SIGN, TOO_OLD, in_time};
+use super::key::Key;
 use super::local::Local;
-use super::owner::is_own_user;
 use crate::codec::invalid;
 use crate::host::Link;
 use crate::identity::Card;
@@ -160,13 +161,11 @@ async fn open<S: Service>(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let stream = match connect(address, local.id, Some(peer), &local.secret).await {
-        Err(refusal) if refusal.kind() == io::ErrorKind::InvalidData && local.trusts_own_user => {
-            let stream = connect(address, local.id, Some(peer), &[]).await?;
-            let is_trusted = is_own_user(stream.local_addr()?, stream.peer_addr()?).await;
-            is_trusted.then_some(stream).ok_or(refusal)?
+    let stream = match &local.key {
+        key @ Key::Given(_) => connect(address, local.id, Some(peer), key).await?,
+        key @ Key::OfUser(_) => {
+            connect_as_user(address, local.id, Some(peer), Some(key), |_| false).await?
         }
-        connected => connected?,
     };
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);

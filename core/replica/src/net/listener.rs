@@ -3,6 +3,7 @@
 use super::clients::{Clients, ClusterNews};
 use super::frames::{self, Frames};
 use super::handshake::{FIRST_SIGN, TOO_OLD, answer, in_time};
+use super::key::Key;
 use super::local::Local;
 use super::owner::is_own_user;
 use crate::codec::invalid;
@@ -63,8 +64,8 @@ async fn hear<S: Service>(
 ) -> io::Result<()> {
     stream.set_nodelay(true)?;
     let (near, far) = (stream.local_addr()?, stream.peer_addr()?);
-    let is_trusted = async { local.trusts_own_user && is_own_user(near, far).await };
-    in_time(answer(&mut stream, local.id, &local.secret, is_trusted)).await?;
+    let is_trusted = async { matches!(local.key, Key::OfUser(_)) && is_own_user(near, far).await };
+    in_time(answer(&mut stream, local.id, &local.key.at(near), is_trusted)).await?;
     let (reader, mut writer) = stream.into_split();
     let (mut reader, inbox) = (Frames::new(reader), &local.inbox);
     let card = match in_time(reader.next()).await? {

@@ -1,5 +1,6 @@
 //! What every connection of a server needs.
 
+use super::key::Key;
 use crate::budget::Budget;
 use crate::inbox::Inbox;
 use crate::service::Service;
@@ -12,10 +13,7 @@ use std::sync::Arc;
 pub struct Local<S: Service> {
     pub id: NodeId,
     pub incarnation: u64,
-    /// Empty if the cluster has none.
-    pub secret: Arc<[u8]>,
-    /// Whether a process of the same user needs no secret, where the system says whose process it is.
-    pub trusts_own_user: bool,
+    pub key: Key,
     pub inbox: Inbox<S>,
     pub budget: Budget,
     /// The maximum number of connections that peers and clients may open.

@@ -5,7 +5,11 @@ pub mod frames;
 
 mod handshake;
 
+mod key;
+
 mod owner;
+
+mod dialling;
 
 mod local;
 
@@ -23,6 +27,7 @@ mod tests;
 #[cfg(test)]
 mod released_frames;
 
+pub use key::Key;
 pub use link::TcpLink;
 pub use listener::{CONNECTIONS_MAX, listen};
 pub use local::Local;

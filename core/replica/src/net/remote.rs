@@ -1,9 +1,9 @@
 //! A client's connection to the port on which a server hears its peers.
 
+use super::dialling::{connect, connect_as_user};
 use super::frames::{self, Frames};
-use super::handshake::{connect, in_time};
-use super::owner::is_own_user;
-use crate::codec::invalid;
+use super::handshake::in_time;
+use super::key::Key;
 use crate::secret::Secret;
 use crate::service::Service;
 use crate::wire::{Ask, Cluster, Hello, Tell, ToHandle};
@@ -11,6 +11,7 @@ use kvraft_engine::types::NodeId;
 use socket2::SockRef;
 use std::io;
 use std::mem::MaybeUninit;
+use std::net::SocketAddr;
 use std::sync::Arc;
 use tokio::net::TcpStream;
 use tokio::runtime;
@@ -82,22 +83,12 @@ impl Remote {
 }
 
 async fn open(address: &str, given: Option<&[u8]>) -> io::Result<TcpStream> {
+    if let Some(secret @ [_, ..]) = given {
+        return connect(address, NodeId(0), None, &Key::Given(secret.into())).await;
+    }
     // The file is read for each connection, because the first server may start later than its client.
-    if given.is_none_or(<[u8]>::is_empty)
-        && let Ok(secret) = Secret::of_user()
-    {
-        match connect(address, NodeId(0), None, secret.expose().as_bytes()).await {
-            Err(refusal) if refusal.kind() == io::ErrorKind::InvalidData => {}
-            connected => return connected,
-        }
-    }
-    let stream = connect(address, NodeId(0), None, given.unwrap_or_default()).await?;
-    // Any user of this machine can listen at a free port, and a server without a secret proves nothing.
-    let (near, far) = (stream.local_addr()?, stream.peer_addr()?);
-    if given.is_none() && far.ip().to_canonical().is_loopback() && !is_own_user(near, far).await {
-        return Err(invalid(
-            "it has no secret, and may belong to another user. To use it, give an empty secret",
-        ));
-    }
-    Ok(stream)
+    let key = Secret::of_user().ok().map(Key::OfUser);
+    let may_be_of_anybody =
+        |far: SocketAddr| given.is_some() || !far.ip().to_canonical().is_loopback();
+    connect_as_user(address, NodeId(0), None, key.as_ref(), may_be_of_anybody).await
 }
