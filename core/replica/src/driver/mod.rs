@@ -172,11 +172,11 @@ impl<S: Service> Driver<S> {
         self.applying.begin_work();
         // Time comes first: a server that was suspended must notice that before it does anything
         // else.
-        let has_listened = self.listens_for_members();
+        let was_listening = self.listens_for_members();
         self.tell_time(now);
         self.begin_digest();
         inputs.try_for_each(|incoming| self.take(incoming))?;
-        if has_listened && self.peers.is_blank {
+        if was_listening && self.peers.is_blank {
             self.lead_if_alone();
         }
         self.end_turn()

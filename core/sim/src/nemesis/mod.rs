@@ -255,8 +255,9 @@ impl Nemesis {
                 || self.broken_rule().is_some())
     }
 
-    /// The actions and their results as a scenario that ends with the same trace hash. A finding that no
-    /// checker reports is a caption at its moment.
+    /// The actions and their results as a scenario. It ends with the same trace hash, unless the run has
+    /// stopped within a tick: the scenario plays the rest of that tick. A finding that no checker reports
+    /// is a caption at its moment.
     pub fn export(&self) -> Scenario {
         let title = Texts::from([("en".to_owned(), format!("Seed {}", self.seed()))]);
         let mut scenario = Scenario { title, ..self.session.export() };
