@@ -278,11 +278,11 @@ fn acknowledged_writes_survive_and_clients_see_one_order() {
             && snapshots.iter().all(|words| words.get(9).is_some_and(|at| at != "0"))
     });
     #[cfg(unix)]
-    {
-        let mut server = cluster.processes.remove(&cluster.leader()).expect("it runs");
-        let kill = format!("kill -TERM {}", server.id());
+    for signal in ["TERM", "INT"] {
+        let (_, mut server) = cluster.processes.pop_first().expect("it runs");
+        let kill = format!("kill -{signal} {}", server.id());
         process::Command::new("sh").args(["-c", &kill]).status().expect("there is a shell");
-        assert!(server.wait().expect("it is ours").success(), "SIGTERM is no clean stop");
+        assert!(server.wait().expect("it is ours").success(), "SIG{signal} is no clean stop");
     }
 }
 

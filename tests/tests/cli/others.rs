@@ -253,6 +253,8 @@ fn a_seed_of_the_latest_search_is_replayed_and_shrunk_by_its_name() {
     assert_eq!(again["finding"]["sentence"], first["sentence"]);
     assert_eq!(object(&["run", text(&file), "--json"])["hash"], again["hash"]);
     assert_eq!(lab(&["shrink", text(&file), "--trials", "20"]).status.code(), Some(0));
+    let shrink = |what| lab(&["shrink", what, "--bug", "vote-twice", "--trials", "20"]).status;
+    assert_eq!([&*seed, text(&file)].map(|what| shrink(what).code()), [Some(0), Some(64)]);
     assert_eq!(object(&["explore", "--for", "1s", "--json"])["search"], 5);
 }
 

@@ -95,7 +95,7 @@ pub(super) enum Handling {
     AlreadyWaiting,
 }
 
-/// A read outside the log: a Get, or a request that gets no entry (`legacy/leading.rs`).
+/// A read outside the log: a Get, or a request that gets no entry (`simulated/leading.rs`).
 #[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) request: Op,

@@ -109,7 +109,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_proof_of_the_user_is_of_no_use_at_another_address() {
-        let key = Key::OfUser(Secret::random().expect("there is chance"));
+        let key = Key::OfUser(Secret::random().expect("the system has randomness"));
         let ((server, direct), (stranger, passed_on)) = (listener().await, listener().await);
         tokio::spawn(async move {
             let mut near = stranger.accept().await?.0;

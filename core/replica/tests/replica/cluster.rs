@@ -131,9 +131,12 @@ async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
 async fn a_folder_without_its_identity_is_restored_only_beside_folders_that_know_it() {
     let (mut own, mut other) = (Cluster::new("known"), Cluster::new("unknown"));
     push(&own.start(1, &[1]), "own").await;
-    let handle = [1, 2].map(|id| other.start(id, &[1, 2]));
+    let handles = THREE.map(|id| other.start(id, &THREE));
+    push(&handles[0], "other").await;
+    other.servers[&1].stop().await;
+    // Only S3 is left beside it, so S2 stores each of these.
     for _ in 0..20 {
-        push(&handle[0], "other").await;
+        push(&handles[1], "other").await;
     }
     own.stop_all().await;
     other.stop_all().await;

@@ -58,13 +58,11 @@ async fn a_server_with_the_usual_options_lets_in_only_its_own_user() {
     use kvraft_replica::Handle;
     use std::os::unix::fs::MetadataExt;
     use std::os::unix::process::CommandExt;
-    use std::time::Duration;
 
     if let Ok(address) = env::var(TASK) {
         let handle = Handle::<Queue>::remote([address], None);
         // A refused handle tries again for ten seconds.
-        let call = tokio::time::timeout(Duration::from_secs(1), handle.execute(Op::Pop));
-        return println!("it got {:?}", call.await.ok().and_then(Result::ok));
+        return println!("it got {:?}", handle.execute(Op::Pop).await);
     }
     let mut cluster = Cluster::new("users");
     let server = cluster.start(1, &[1]);
@@ -76,7 +74,7 @@ async fn a_server_with_the_usual_options_lets_in_only_its_own_user() {
         let mut stranger = client();
         stranger.uid(65534).gid(65534);
         let printed = output(stranger).await;
-        assert!(printed.contains("it got None"), "{printed}");
+        assert!(printed.contains("it does not have the same secret"), "{printed}");
     } else {
         eprintln!("Skipped the call of another user: only root can make it.");
     }
@@ -86,7 +84,7 @@ async fn a_server_with_the_usual_options_lets_in_only_its_own_user() {
     let mut homeless = client();
     homeless.env("HOME", cluster.folder.join("nowhere"));
     let printed = output(homeless).await;
-    assert!(printed.contains(r#"it got Some(Some("private"))"#), "{printed}");
+    assert!(printed.contains(r#"it got Ok(Some("private"))"#), "{printed}");
 }
 
 #[tokio::test]
@@ -94,13 +92,11 @@ async fn a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_us
     use kvraft_replica::Handle;
     use std::os::unix::fs::MetadataExt;
     use std::os::unix::process::CommandExt;
-    use std::time::Duration;
 
     if let Ok(address) = env::var(TASK) {
         let (usual, open) =
             (Handle::<Queue>::remote([&address], None), Handle::remote([&address], Some(b"")));
-        let call = usual.execute(Op::Push("private".into()));
-        _ = tokio::time::timeout(Duration::from_secs(1), call).await;
+        println!("it got {:?}", usual.execute(Op::Push("private".into())).await);
         push(&open, "public").await;
         return;
     }
@@ -117,4 +113,5 @@ async fn a_handle_without_a_secret_sends_nothing_to_an_open_server_of_another_us
     stranger.uid(65534).gid(65534);
     let printed = output(stranger).await;
     assert_eq!(texts(&server).await, ["own", "public"], "{printed}");
+    assert!(printed.contains("may belong to another user"), "{printed}");
 }
