@@ -174,9 +174,14 @@ pub(super) fn is_damaged(text: &str) -> bool {
     };
     let is_process = |word: &str| word.parse::<u64>().is_ok();
     let words: Vec<&str> = text.split_whitespace().collect();
+    // In the console, an event follows the name of its logger.
+    let logger = words.iter().position(|it| matches!(*it, "jepsen.util" | "jepsen.print"));
+    let logged = logger.map(|at| words[at + 1..].strip_prefix(&["-"]).unwrap_or(&words[at + 1..]));
     has_kind_and_operation(text)
         || has_keywords(text)
         || matches!(words[..], [.., process, kind] if is_process(process) && is_cut(kind))
+        || matches!(words[..], [process, ":"] if is_process(process))
+        || matches!(logged, Some([process] | [process, ":"]) if is_process(process))
         || words.array_windows().any(|&[process, kind, operation]| {
             let is_kind = Kind::of(kind).is_some_and(|it| it != Kind::Info);
             is_process(process) && is_kind && is_operation(operation)
@@ -225,7 +230,10 @@ pub(super) fn read_columns(
     // A failed operation, or one with an unknown result, may have an error instead of its value.
     if matches!(kind, Kind::Invoke | Kind::Ok) {
         let is_write = kind == Kind::Invoke && WRITES.contains(&operation.trim_start_matches(':'));
-        let read = if rest.trim().is_empty() && !is_write {
+        let is_result = kind == Kind::Ok && READS.contains(&operation.trim_start_matches(':'));
+        let read = if rest.trim().is_empty() && is_result {
+            return Err(Wrong::expected(EVENT));
+        } else if rest.trim().is_empty() && !is_write {
             Ok((Datum::Nil, ""))
         } else {
             edn::value(rest)

@@ -286,6 +286,18 @@ fn what_failed_did_not_happen_and_what_nobody_knows_may_have() {
 }
 
 #[test]
+fn a_read_that_is_cut_anywhere_behind_its_process_is_refused() {
+    for logger in ["", "INFO  jepsen.util - ", "INFO [2027-01-10] jepsen worker 1 - jepsen.util "] {
+        let (call, end) = ("1\t:invoke\t:read\tnil", "1\t:ok\t:read\t2");
+        // Without a logger, a number alone is no sign of an event.
+        for length in if logger.is_empty() { 3 } else { 1 }..end.len() {
+            let text = format!("{logger}{call}\n{logger}{}\n", &end[..length]);
+            assert!(refusal(&text).starts_with("line 2: "), "{text}: {}", refusal(&text));
+        }
+    }
+}
+
+#[test]
 fn a_history_of_another_model_is_refused_not_judged() {
     let bank = "{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :process 0, :value {0 10, 1 10}}";
     assert_eq!(refusal(bank), "line 2: `value` must be a number or a text");

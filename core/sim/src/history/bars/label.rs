@@ -64,6 +64,10 @@ pub(super) fn operation(label: &str) -> Result<Operation, Wrong> {
         !it.has_reply && reply::is_status(reply) && (has_arrow || reply.starts_with("Err"))
     };
     match (whole, apart) {
+        // Go prints an empty text as nothing: `(,0)`.
+        (_, Some((call, reply, _))) if let Some(rest) = reply.strip_prefix("(,") => {
+            call.with_reply(&format!("(\"\",{rest}"))
+        }
         (Some(whole), Some((call, reply, has_arrow))) if writes_error(&whole, reply, has_arrow) => {
             call.with_reply(reply)
         }

@@ -201,7 +201,9 @@ impl Bars {
         let stated = self.stated.iter().flat_map(|it| it.values.iter().cloned());
         let values: Vec<(Text, Text)> = written.chain(stated).collect();
         for Row { line, bars, .. } in &mut self.rows {
-            for operation in bars.iter_mut().map(|bar| &mut bar.operation) {
+            // `{"value":"timeout"}` says that it is a value.
+            let plain = bars.iter_mut().filter(|bar| !bar.label.ends_with('}'));
+            for operation in plain.map(|bar| &mut bar.operation) {
                 let Outcome::Answered(
                     answer @ (Answer::Value(seen) | Answer::Versioned { value: seen, .. }),
                 ) = &operation.outcome

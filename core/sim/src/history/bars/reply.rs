@@ -17,7 +17,8 @@ const SPELLINGS: [(&str, &str); 5] = [
 
 /// How the names of other errors end, unless they begin with `err`.
 const ERROR_ENDS: &str = "error exception notfound nosuchkey timeout timedout fail failed failure \
-    unavailable unknown wrongleader notleader wronggroup noreply crash crashed 错误 失败 超时";
+    unavailable unknown wrongleader notleader wronggroup noreply crash crashed exceeded eof connreset \
+    connrefused epipe canceled cancelled aborted disconnected 错误 失败 超时";
 
 fn letters(word: &str) -> String {
     word.chars().filter(|it| it.is_alphanumeric()).map(|it| it.to_ascii_lowercase()).collect()

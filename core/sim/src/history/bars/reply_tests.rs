@@ -35,7 +35,12 @@ fn a_bar_takes_each_reply_of_json_lines() {
             r#"{"value":"a","version":2}"#,
             "(a,2)|a, 2|a at 2|a@2|(a,v2)|('a', '2', 'OK')",
         ),
-        (get, "Get(x)", r#""no-key""#, r#"no-key|ErrNoKey|KeyNotFound|("",0)|("",0,ErrNoKey)"#),
+        (
+            get,
+            "Get(x)",
+            r#""no-key""#,
+            r#"no-key|ErrNoKey|KeyNotFound|("",0)|("",0,ErrNoKey)|(,0)"#,
+        ),
         (get, "Get(x)", r#""maybe""#, "maybe|ErrMaybe|ErrWrongLeader|ErrWrongGroup|ErrTimeout"),
         (put, "Put(x,a)", r#""maybe""#, "maybe|ErrMaybe|ErrWrongLeader|timeout"),
         (put_at, "Put(x,a,2)", r#""ok""#, "ok|OK"),
@@ -83,6 +88,8 @@ fn replies_decide_the_verdict() {
         ("Get(k)->nil; Append(k,a)->nil", Some(true)),
         ("Put(x,a); Get(x)->KeyNotFound", Some(false)),
         ("Get(x)->ErrMaybe", None),
+        (r#"Put(x,a); Get(x)->{"value":"timeout"}"#, Some(false)),
+        (r#"Put(x,a); Get(x)->{"value":"ErrStale"}"#, Some(false)),
         // A word that the history writes is a value.
         ("Put(x,error); Put(x,ok); Get(x)->error", Some(false)),
         ("Put(x,maybe); Put(x,b); Get(x)->maybe", Some(false)),
@@ -98,6 +105,7 @@ fn an_unknown_or_impossible_reply_is_named() {
     assert_eq!(parsed("|-Rx1-| |-Get(x)->Err(503)-|").err().map(|it| it.line), Some(1));
     for (call, replies) in [
         ("Get(x)", "ErrStale|ERR_CLOSED|error|IOException|failed|OK|ErrVersion|timed out|1, 2"),
+        ("Get(x)", "DeadlineExceeded|ECONNRESET|EOF"),
         ("Put(x,1)", "ErrStale|ErrVersion|ErrNoKey|fail|a"),
         ("Wx1", "ErrStale|failed"),
         ("Append(x,1)", "ErrStale|ErrNoKey|error"),
