@@ -211,6 +211,28 @@ fn the_command_accepts_no_wrong_attempt() {
 }
 
 #[test]
+fn solutions_that_the_hints_do_not_give_are_accepted() {
+    for (id, steps) in [
+        ("split-vote", "0 timeout 1; 0 timeout 2; 0 timeout 3; 0 timeout 1"),
+        ("snapshot-rescue", "0 crash 1; 8000 compact leader; 9000 restart 1"),
+        (
+            "new-generation",
+            "4000 put x 1; 4400 crash 1; 4500 members 3 4 5; 12000 crash 2; 13000 get x via version",
+        ),
+    ] {
+        let step = |text: &str| {
+            let (tick, line) = text.split_once(' ').expect("it has a time");
+            let tick = Tick(tick.parse().expect("it is a number"));
+            let (trigger, lines) = (Trigger::At { tick, after: None }, vec![line.to_owned()]);
+            Step { trigger, lines, ..Step::default() }
+        };
+        let (challenge, steps) = (named(id), steps.split("; ").map(step).collect());
+        let found = attempt(&challenge, &Scenario { steps, ..challenge.start.clone() });
+        assert!(found.is_solution(), "{id}: {found:?}");
+    }
+}
+
+#[test]
 fn the_index_names_every_challenge_from_easy_to_hard() {
     let folder = root().join("core/cli/gallery/challenges");
     let text = fs::read_to_string(folder.join("index.json")).expect("there is an index");

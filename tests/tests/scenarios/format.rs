@@ -65,7 +65,7 @@ fn sample() -> Value {
             { "never": { "roles": "leader", "on": 3 } },
             { "by": 8000, "that": { "held": 1, "term": 1 } },
             { "never": { "compacted": 1, "on": 3 } },
-            { "always": { "any": [{ "members": ["S1", 2, "S3"], "on": 3 }, { "truncated": "S2" }, { "truncated": "any" }] } },
+            { "always": { "any": [{ "members": ["S1", 2, "S3"], "on": 3 }, { "truncated": "S2" }, { "truncated": "any" }, { "installed": "S2" }] } },
             { "never": { "waiting": "C1", "for": 7000 } }
         ],
         "until": 8000

@@ -112,6 +112,7 @@ fn says_wrong(condition: &Condition) -> bool {
         | Condition::Compacted { .. }
         | Condition::Members { .. }
         | Condition::Truncated(_)
+        | Condition::Installed(_)
         | Condition::Waiting { .. }
         | Condition::Logged { .. }
         | Condition::Committed { .. }

@@ -128,6 +128,8 @@ pub enum Condition {
     },
     /// A server removed entries from the end of its log because the leader has others there.
     Truncated(Option<NodeId>),
+    /// A server installed the snapshot of its leader.
+    Installed(Option<NodeId>),
     /// A client is waiting for an answer.
     Waiting {
         /// The client.
@@ -296,6 +298,7 @@ impl Condition {
             | Self::Delivered { .. }
             | Self::Lost { .. }
             | Self::Truncated(_)
+            | Self::Installed(_)
             | Self::Executed(_) => scene.events.iter().any(|event| self.is_met_by(event)),
             Self::Returned { call, answer, is_now } => {
                 returned(scene, call, answer.as_deref(), *is_now)
@@ -371,6 +374,10 @@ impl Condition {
             (
                 Self::Truncated(wanted),
                 Event::Raft { server, event: raft::Event::Truncated { .. } },
+            )
+            | (
+                Self::Installed(wanted),
+                Event::Raft { server, event: raft::Event::SnapshotInstalled { .. } },
             ) => wanted.is_none_or(|wanted| wanted == *server),
             (Self::Executed(call), Event::Applied { applied, .. }) => {
                 let request =

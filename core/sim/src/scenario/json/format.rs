@@ -414,6 +414,7 @@ pub(super) static CONDITION: Shape = Shape::Choice(&[
         &[CALL_NUMBER, CALL_VERB, CALL_KEY, CALL_VALUE],
         "A server executes a request of this client.",
     ),
+    variant("installed", &Shape::ServerOrAny, &[], "A server installs its leader's snapshot."),
     variant(
         "truncated",
         &Shape::ServerOrAny,

@@ -433,6 +433,8 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
     } else if let Some(voters) = value.get("members").and_then(Value::as_array) {
         let voters = voters.iter().filter_map(|voter| numbered(voter, 'S')).map(NodeId).collect();
         Condition::Members { voters, on }
+    } else if has("installed") {
+        Condition::Installed(server("installed"))
     } else if has("truncated") {
         Condition::Truncated(server("truncated"))
     } else if let Some(client) = value.get("waiting").and_then(|value| numbered(value, 'C')) {

@@ -213,6 +213,7 @@ fn condition(it: &Condition) -> Value {
             set("server", name(&server));
         }
         Condition::Truncated(server) => set("truncated", name_or_any(*server)),
+        Condition::Installed(server) => set("installed", name_or_any(*server)),
         Condition::Waiting { client, ticks } => {
             set("waiting", name(&client));
             set("for", json!(ticks));
