@@ -179,7 +179,9 @@ async function compile(module, profile) {
   const { name, folder, features, options = [] } = module;
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
-  const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
+  // Quick answers share the build of the simulator with the lab's tests and the tools.
+  const wanted = profile === 'serve' && module === MODULES.answers ? [...features, 'kvraft-sim/course'] : features;
+  const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', wanted.join()];
   const [bind, compiled] = await Promise.all([
     hostProgram('kvraft-bind'),
     run('cargo', ['rustc', ...library, ...settings, ...options]),

@@ -63,12 +63,13 @@ export const STEPS = [
   { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
   { name: 'wasm tests', group: 'wasm', locks: 'wasm', needsBrowser: true, run: testBindings },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
+  // By now the tests in Rust are compiled, and cargo holds no lock while they run.
+  { name: 'cargo clippy', group: 'lint', run: () => clippy('--workspace', '--exclude=kvraft-peers') },
   { name: 'long tap tests', group: 'long', needs: ['command'], run: testTapLong },
   { name: 'mixed releases', group: 'upgrades', locks: 'native', run: testUpgrades },
   { name: 'earlier servers', group: 'upgrades', needs: ['mixed releases'], locks: 'native', run: testEarlierServers },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => ignoredTests('nodes') },
-  { name: 'cargo clippy', group: 'lint', locks: 'native', run: () => clippy('--workspace', '--exclude=kvraft-peers') },
   { name: 'cargo doc', group: 'library', locks: 'native', run: checkReference },
   { name: 'features', group: 'library', locks: 'native', run: checkFeatures },
   {
@@ -142,7 +143,7 @@ export const STEPS = [
     'manual search',
   ),
   inBrowser('details', 'details', ['--project=details'], 'archive, example'),
-  inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
+  inBrowser('wasm hosts', 'platforms', ['--project=tap'], 'command'),
   // Alone, because the guides' servers have fixed ports.
   { name: 'manual output', group: 'long', needs: ['command'], isAlone: true, run: checkManual },
   inBrowser('manual pictures', 'notes', ['--project=manual'], 'command'),
@@ -164,7 +165,7 @@ export const STEPS = [
  */
 function inBrowser(name, group, args, ...needs) {
   // Playwright empties its folder, which has the screenshots of failures.
-  const output = `--output=test-results/${group}`;
+  const output = `--output=test-results/${name.replaceAll(' ', '-')}`;
   const start = () => browserTests(output, ...args);
   return { name, group, needs: ['vite build', ...needs], isAlone: true, needsBrowser: true, run: start };
 }

@@ -64,7 +64,6 @@ async function setUpChosen() {
     'tools',
     'wasm',
     'upgrades',
-    'tap',
     'e2e',
     'details',
     'release',
@@ -74,7 +73,7 @@ async function setUpChosen() {
     'notes',
     'looks',
   ];
-  const forPage = [...inBrowser, 'page', 'runs', 'lint', 'long'];
+  const forPage = [...inBrowser, 'tap', 'page', 'runs', 'lint', 'long'];
   await setUp(['rust', ...forGroups(['lint', 'upgrades', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
   const ofSystem = async () => {
     if (given.build) return;
