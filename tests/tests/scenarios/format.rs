@@ -321,7 +321,7 @@ fn errors_name_the_place_and_what_was_expected() {
         ),
         (
             r#"{"format":1,"steps":[{"when":{}}]}"#,
-            "steps[0].when: One of these keys is missing: leader, role, roles, held, compacted, members, term, committed, applied, up, down, log, store, converged, sent, delivered, lost, returned, executed, truncated, waiting, logged, violation, linearizable, all, any, not.",
+            "steps[0].when: One of these keys is missing: leader, role, roles, held, compacted, members, term, committed, applied, up, down, log, store, converged, sent, delivered, lost, returned, executed, installed, truncated, waiting, logged, violation, linearizable, all, any, not.",
         ),
         (
             r#"{"format":1,"steps":[{"at":1,"when":{"up":2}}]}"#,
