@@ -3,7 +3,7 @@
 
 /// The page's own module leaves typed logs and typed histories to the module with the answers.
 #[cfg(feature = "json")]
-pub(crate) const IS_PAGE_MODULE: bool = cfg!(all(feature = "_bare-schema", target_arch = "wasm32"));
+pub(crate) const IS_PAGE_MODULE: bool = cfg!(all(feature = "_page", target_arch = "wasm32"));
 
 /// What the bars of a typed history are drawn with.
 pub(crate) const DASHES: [char; 6] = ['-', '─', '━', '—', '–', '－'];

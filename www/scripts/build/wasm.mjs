@@ -20,6 +20,8 @@ const SMALLEST = ['engine', 'sim'].flatMap((name) => [
   '--config',
   `profile.small.package.kvraft-${name}.opt-level="z"`,
 ]);
+/** Quick answers share their simulator with the lab's tests and the tools. Optimised ones need no JSON Schema. */
+const SIMULATOR_OF_ANSWERS = { serve: 'kvraft-sim/course', small: 'kvraft-sim/_bare-schema' };
 /** A driver spends most of its time in the conversions. This level makes them a tenth faster, for 6 kB with gzip. */
 const FAST_BINDINGS = ['--config', 'profile.small.package.kvraft-wasm.opt-level="s"'];
 
@@ -38,7 +40,7 @@ const MODULES = {
   server: {
     name: 'kvraft_server',
     folder: join(pkg, 'server'),
-    features: ['manual', 'kvraft-sim/_bare-schema'],
+    features: ['manual', 'kvraft-sim/_page'],
     options: FAST_BINDINGS,
   },
 };
@@ -179,8 +181,7 @@ async function compile(module, profile) {
   const { name, folder, features, options = [] } = module;
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
-  // Quick answers share the build of the simulator with the lab's tests and the tools.
-  const wanted = profile === 'serve' && module === MODULES.answers ? [...features, 'kvraft-sim/course'] : features;
+  const wanted = module === MODULES.answers ? [...features, SIMULATOR_OF_ANSWERS[profile]] : features;
   const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', wanted.join()];
   const [bind, compiled] = await Promise.all([
     hostProgram('kvraft-bind'),
