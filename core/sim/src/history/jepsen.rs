@@ -176,12 +176,12 @@ pub(super) fn is_damaged(text: &str) -> bool {
     let words: Vec<&str> = text.split_whitespace().collect();
     // In the console, an event follows the name of its logger.
     let logger = words.iter().position(|it| matches!(*it, "jepsen.util" | "jepsen.print"));
-    let logged = logger.map(|at| words[at + 1..].strip_prefix(&["-"]).unwrap_or(&words[at + 1..]));
+    let event = logger.map(|at| words[at + 1..].strip_prefix(&["-"]).unwrap_or(&words[at + 1..]));
     has_kind_and_operation(text)
         || has_keywords(text)
         || matches!(words[..], [.., process, kind] if is_process(process) && is_cut(kind))
         || matches!(words[..], [process, ":"] if is_process(process))
-        || matches!(logged, Some([process] | [process, ":"]) if is_process(process))
+        || matches!(event, Some([process] | [process, ":"]) if is_process(process))
         || words.array_windows().any(|&[process, kind, operation]| {
             let is_kind = Kind::of(kind).is_some_and(|it| it != Kind::Info);
             is_process(process) && is_kind && is_operation(operation)

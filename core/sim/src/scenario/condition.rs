@@ -308,17 +308,7 @@ impl Condition {
             }
             Self::Violation(None) => !scene.report.is_clean(),
             Self::Violation(Some(property)) => scene.report.breaches(*property) > 0,
-            Self::Linearizable(expected) => {
-                let verdict = match scene.world.calls_removed() {
-                    0 => linearizability::check(scene.world.history(), SEARCH_STEPS),
-                    _ => linearizability::check_shortened(scene.world.history(), SEARCH_STEPS),
-                };
-                match verdict {
-                    Verdict::Linearizable => *expected,
-                    Verdict::Illegal { .. } => !*expected,
-                    Verdict::Unknown { .. } => false,
-                }
-            }
+            Self::Linearizable(expected) => is_linearizable(scene.world) == Some(*expected),
             Self::All(conditions) => conditions.iter().all(|condition| condition.holds(scene)),
             Self::Any(conditions) => conditions.iter().any(|condition| condition.holds(scene)),
             Self::Not(condition) => !condition.holds(scene),
@@ -386,6 +376,19 @@ impl Condition {
             }
             _ => false,
         }
+    }
+}
+
+/// None while it is undecided.
+fn is_linearizable(world: &World) -> Option<bool> {
+    let verdict = match world.calls_removed() {
+        0 => linearizability::check(world.history(), SEARCH_STEPS),
+        _ => linearizability::check_shortened(world.history(), SEARCH_STEPS),
+    };
+    match verdict {
+        Verdict::Linearizable => Some(true),
+        Verdict::Illegal { .. } => Some(false),
+        Verdict::Unknown { .. } => None,
     }
 }
 

@@ -414,17 +414,16 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
     let server = |key: &str| value.get(key).and_then(|value| numbered(value, 'S')).map(NodeId);
     let on = number(value, "on").map_or(1, small);
     let has = |key: &str| value.get(key).is_some();
+    let role = |key: &str| RoleName::ALL.into_iter().find(|role| value[key] == role.word());
     let many = |key: &str| -> Vec<Condition> {
         let items = value.get(key).and_then(Value::as_array);
         items.into_iter().flatten().filter_map(condition).collect()
     };
     Some(if has("leader") {
         Condition::Leader { server: server("leader"), term: number(value, "term").map(Term) }
-    } else if let Some(word) = value.get("role").and_then(Value::as_str) {
-        let role = RoleName::ALL.into_iter().find(|role| role.word() == word)?;
+    } else if let Some(role) = role("role") {
         Condition::Role { server: server("server")?, role }
-    } else if let Some(word) = value.get("roles").and_then(Value::as_str) {
-        let role = RoleName::ALL.into_iter().find(|role| role.word() == word)?;
+    } else if let Some(role) = role("roles") {
         Condition::Roles { role, on }
     } else if let Some(index) = number(value, "held") {
         Condition::Held { index: LogIndex(index), term: number(value, "term").map(Term), on }
@@ -459,8 +458,7 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
         Condition::Store { server: server("server"), key: key.to_owned(), value: found }
     } else if has("converged") {
         Condition::Converged
-    } else if let Some(word) = value.get("sent").and_then(Value::as_str) {
-        let message = MESSAGES.iter().copied().find(|name| *name == word)?;
+    } else if let Some(&message) = MESSAGES.iter().find(|name| value["sent"] == **name) {
         Condition::Sent { message, from: end("from"), to: end("to") }
     } else if has("delivered") {
         Condition::Delivered { from: end("from"), to: end("to") }
