@@ -214,6 +214,7 @@ fn the_command_accepts_no_wrong_attempt() {
 fn solutions_that_the_hints_do_not_give_are_accepted() {
     for (id, steps) in [
         ("split-vote", "0 timeout 1; 0 timeout 2; 0 timeout 3; 0 timeout 1"),
+        ("split-vote", "1000 timeout 1; 1000 timeout 2; 2000 timeout 1; 2000 timeout 3"),
         ("snapshot-rescue", "0 crash 1; 8000 compact leader; 9000 restart 1"),
         (
             "new-generation",

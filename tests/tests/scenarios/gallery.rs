@@ -107,7 +107,7 @@ fn says_wrong(condition: &Condition) -> bool {
         | Condition::Leader { .. }
         | Condition::Role { .. }
         | Condition::Roles { .. }
-        | Condition::Term(_)
+        | Condition::Term { .. }
         | Condition::Held { .. }
         | Condition::Compacted { .. }
         | Condition::Members { .. }

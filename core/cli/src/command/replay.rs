@@ -37,7 +37,7 @@ pub struct Arguments {
     bug: Option<BugSet>,
     #[command(flatten)]
     skip: Skip,
-    /// Write the run as a scenario. It has the same events, in the page as well.
+    /// Write the run as a scenario. It begins with the same events, in the page as well.
     #[arg(long, value_name = "FILE", help_heading = SIMULATOR)]
     export: Option<PathBuf>,
     /// Print every event.

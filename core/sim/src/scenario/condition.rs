@@ -38,8 +38,13 @@ pub enum Condition {
         /// Minimum number of servers.
         on: u32,
     },
-    /// A server has reached this term.
-    Term(Term),
+    /// Several servers have reached this term.
+    Term {
+        /// The term.
+        term: Term,
+        /// Minimum number of servers, including crashed ones.
+        on: u32,
+    },
     /// Several servers have an entry at this index, durable or not. Compacted entries do not count.
     Held {
         /// The index.
@@ -275,7 +280,9 @@ impl Condition {
                 let call = operation.and_then(|at| scene.world.history().get(at));
                 call.is_some_and(|call| scene.world.now().since(call.call) >= *ticks)
             }
-            Self::Term(term) => nodes.iter().any(|node| node.raft().current_term() >= *term),
+            Self::Term { term, on } => {
+                at_least(*on, nodes, |node| node.raft().current_term() >= *term)
+            }
             Self::Running { server, running } => scene
                 .world
                 .node(*server)

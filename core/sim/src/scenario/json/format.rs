@@ -362,7 +362,7 @@ pub(super) static CONDITION: Shape = Shape::Choice(&[
         ON,
         "Servers go by a membership of exactly these voters, and not by a joint one.",
     ),
-    variant("term", &TERM, &[], "Some server has reached this term."),
+    variant("term", &TERM, ON, "Servers have reached this term."),
     variant("committed", &COUNT, ON, "Servers know that the entry at this index is committed."),
     variant("applied", &COUNT, ON, "Servers have applied the entry at this index."),
     variant("up", &Shape::Server, &[], "A server runs."),

@@ -441,7 +441,7 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
     } else if let Some(client) = value.get("logged").and_then(|value| numbered(value, 'C')) {
         Condition::Logged { client: ClientId(client), times: number(value, "times").map(small)? }
     } else if let Some(term) = number(value, "term") {
-        Condition::Term(Term(term))
+        Condition::Term { term: Term(term), on }
     } else if let Some(index) = number(value, "committed") {
         Condition::Committed { index: LogIndex(index), on }
     } else if let Some(index) = number(value, "applied") {

@@ -222,8 +222,8 @@ fn condition(it: &Condition) -> Value {
             set("logged", name(&client));
             set("times", json!(times));
         }
-        Condition::Term(term) => set("term", json!(term.0)),
-        Condition::Roles { .. }
+        Condition::Term { .. }
+        | Condition::Roles { .. }
         | Condition::Held { .. }
         | Condition::Compacted { .. }
         | Condition::Members { .. }
@@ -277,6 +277,12 @@ fn name_or_any(server: Option<impl fmt::Display>) -> Value {
 
 /// Writes a condition that concerns a number of servers.
 fn counted(it: &Condition, set: &mut impl FnMut(&str, Value)) {
+    if let Condition::Term { term, on } = it {
+        set("term", json!(term.0));
+        if *on > 1 {
+            set("on", json!(on));
+        }
+    }
     if let Condition::Roles { role, on } = it {
         set("roles", json!(role.word()));
         set("on", json!(on));
