@@ -20,6 +20,7 @@ impl Service {
     }
 
     /// Such a sender goes on sending, so each warning about it is given once.
+    #[cold]
     fn note_ignored(&mut self, from: NodeId, reason: Ignored) {
         let warning = match reason {
             Ignored::Impossible => KvWarning::ImpossibleMessage { from },
