@@ -23,12 +23,18 @@ pub struct Note {
 
 /// Replaces the note. Without a note, it removes the file.
 pub fn write(folder: &dyn Folder, note: Option<&Note>) -> io::Result<()> {
-    let Some(Note { sentence, places }) = note else {
-        files::remove(folder, |name| name == FILE);
-        return Ok(());
-    };
+    let Some(Note { sentence, places }) = note else { return remove(folder) };
     let text = places.iter().fold(sentence.clone(), |text, place| text + &format!("\n{place:x}"));
     files::replace(folder, FILE, |draft| draft.append(text.as_bytes())).map(drop)
+}
+
+/// The note lets another program apply the log again, so it must not return after a power loss.
+fn remove(folder: &dyn Folder) -> io::Result<()> {
+    let removed = match folder.remove(FILE) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        Ok(()) | Err(_) => folder.sync(),
+    };
+    removed.map_err(|error| files::cannot("remove", &folder.path().join(FILE), &error))
 }
 
 pub fn read(folder: &dyn Folder) -> io::Result<Option<Note>> {

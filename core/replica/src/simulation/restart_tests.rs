@@ -1,6 +1,8 @@
 //! Which program may start on a folder, in simulated clusters.
 
 use super::tests::{Cluster, for_clusters};
+use crate::digest::Places;
+use crate::disk::differs::{self, Note};
 use crate::disk::folder::Folder;
 use crate::disk::last_program;
 use crate::failure::Cause;
@@ -95,6 +97,23 @@ fn a_power_loss_during_a_start_does_not_open_the_folder_to_another_program() {
             world.run(1);
             world.keep_down(0);
             assert!(!starts(world, 0, other()), "after {operations} operations");
+        }
+        world.sites[0].down_until = 0;
+    });
+}
+
+/// An outvoted server may start with another program, so its note must not return.
+#[test]
+fn a_power_loss_after_an_ended_difference_does_not_open_the_folder_to_another_program() {
+    for_clusters(1, |world| {
+        crash_with_commands(world, 0);
+        let folder = world.sites[0].folder.clone();
+        let note = Note { sentence: "S1 has another state".into(), places: Places::new() };
+        for _ in 0..10 {
+            differs::write(&folder, Some(&note)).expect("there is room");
+            differs::write(&folder, None).expect("it is there");
+            folder.lose_power();
+            assert!(!starts(world, 0, other()));
         }
         world.sites[0].down_until = 0;
     });
