@@ -213,11 +213,7 @@ function forColumn(styles, id) {
 export function inside() {
   const modules = {
     'virtual:kvraft-wasm': () => `export const wasm = ${packed(wasmFile)};\nexport const answers = ${packed(answersFile)};\n`,
-    'virtual:kvraft-scenarios': () => {
-      // Browsers parse JSON faster than the same data as JavaScript.
-      const files = JSON.stringify(JSON.stringify(Object.fromEntries(scenarios())));
-      return `export const scenarios = JSON.parse(${files});\n`;
-    },
+    'virtual:kvraft-scenarios': () => `export const scenarios = ${JSON.stringify(Object.fromEntries(scenarios()))};\n`,
     'virtual:kvraft-challenges': () => {
       const files = [...challengeFiles()].filter(([name]) => name !== 'index.json');
       const texts = files.map(([name, text]) => [basename(name, '.json'), JSON.stringify(JSON.parse(text))]);
