@@ -44,27 +44,20 @@ const MODULES = {
     options: FAST_BINDINGS,
   },
 };
-/** Options of wasm-opt for the tools. A higher level takes three times as long, and gives no speed. */
-const OPTIMISE = ['--reorder-functions-by-name', '-O1'];
 /**
- * Its options for the other modules: smallest download. Functions with similar names compress better side by side.
- * Inlined functions compress worse, and browsers inline the hot ones. Rebuilding the control flow and optimising again
- * saves 1.5 %. The first kilobyte of memory is the far end of the stack, so it is unused.
+ * Options of wasm-opt for a small download. Functions with similar names compress better side by side. Inlined functions
+ * compress worse, and browsers inline the hot ones. The first kilobyte of memory is the far end of the stack, so it is unused.
  */
-const SHRINK = [
+const OPTIMISE = [
   '--reorder-functions-by-name',
   '-O',
   '--one-caller-inline-max-function-size=10',
   '--low-memory-unused',
-  '--flatten',
-  '--rereloop',
-  '-O',
-  '-O',
-  '--gufa',
-  '-O',
   '--strip-producers',
   '--strip-target-features',
 ];
+/** Rebuilding the control flow and optimising again saves 1.5 % more. For the tools, that would take too long. */
+const SHRINK = [...OPTIMISE, '--flatten', '--rereloop', '-O', '-O', '--gufa', '-O'];
 
 /**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,
