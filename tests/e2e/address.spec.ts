@@ -152,7 +152,7 @@ test('a run is offered after its frame or its first URL is loaded again, until t
   }
 });
 
-test('a run comes back when its own address is opened again', async ({ lab, page }) => {
+test('a run comes back when its own address is opened again @details', async ({ lab, page }) => {
   await withData(lab, ORDINARY_LINES.slice(0, 2));
   await expect(page).toHaveURL(/&at=900&/);
   const mine = await shownIn(page);
@@ -162,7 +162,7 @@ test('a run comes back when its own address is opened again', async ({ lab, page
   expect(await shownIn(page)).toEqual(mine);
 });
 
-test('between two stations, a reload and a copied address keep the moment', async ({
+test('between two stations, a reload and a copied address keep the moment @details', async ({
   lab,
   page,
   browser,
@@ -185,7 +185,10 @@ test('between two stations, a reload and a copied address keep the moment', asyn
   await other.context().close();
 });
 
-test('after following, the address has the moment from which the reader has set out', async ({ lab, page }) => {
+test('after following, the address has the moment from which the reader has set out @details', async ({
+  lab,
+  page,
+}) => {
   await withData(lab, ORDINARY_LINES.slice(3, 4));
   const { time } = await shownIn(page);
   await page.getByTestId('store-follow').click();
@@ -194,7 +197,7 @@ test('after following, the address has the moment from which the reader has set 
   await expect(page).toHaveURL(new RegExp(`lang=en#r=.*&at=${time}&`));
 });
 
-test('an offer that the reader has not answered stays beside the next one', async ({ lab, page }) => {
+test('an offer that the reader has not answered stays beside the next one @details', async ({ lab, page }) => {
   for (const lines of [ORDINARY_LINES.slice(0, 1), ORDINARY_LINES.slice(1, 3), []]) await withData(lab, lines);
   await expect(page.getByTestId('kept-run')).toHaveText([/750/, /900/]);
 });

@@ -12,7 +12,7 @@ const COLOURS = NAMES.filter((name) => !/size|gap|round|target|font|mono/.test(n
 const SIZES = NAMES.filter((name) => name.startsWith('--size-'));
 const GAPS = NAMES.filter((name) => name.startsWith('--gap-'));
 
-test('every corner radius is one of the three tokens, a pill, or a circle', () => {
+test('every corner radius is one of the three tokens, a pill, or a circle @details', () => {
   const folder = new URL('../../www/src/', import.meta.url);
   const corners = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     // This file styles the space around a figure before the tokens are loaded.
@@ -28,7 +28,7 @@ test('every corner radius is one of the three tokens, a pill, or a circle', () =
 });
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`the tokens on a sheet, ${theme}`, async ({ lab, page }) => {
+  test(`the tokens on a sheet, ${theme} @details`, async ({ lab, page }) => {
     await lab.open(`?seed=42&lang=en&theme=${theme}`);
     await lab.ask((app) => app.pause());
     const drawn = await page.evaluate(
@@ -76,7 +76,7 @@ for (const theme of ['light', 'dark'] as const) {
     expect(new Set(terms).size).toBe(8);
   });
 
-  test(`the type scale rises, and text has enough contrast, ${theme}`, async ({ lab, page }) => {
+  test(`the type scale rises, and text has enough contrast, ${theme} @details`, async ({ lab, page }) => {
     await lab.open(`?seed=42&lang=en&theme=${theme}`);
     const { lengths, contrasts } = await page.evaluate(
       ({ sizes, gaps }) => {

@@ -158,7 +158,7 @@ test('a press on lesson 1 before the scripts have come opens it, also after anot
 });
 
 for (const [name, viewport] of SIZES) {
-  test(`on a ${name}, the other controls appear at the first key, and nothing moves`, async ({ page }) => {
+  test(`on a ${name}, the other controls appear at the first key, and nothing moves @details`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./');

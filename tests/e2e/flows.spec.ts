@@ -43,7 +43,7 @@ test('messages are drawn as flows at high speed, one by one at low speed and whe
   await expect(page.locator('[data-message]').first()).toBeAttached();
 });
 
-test('with reduced motion the flows do not move', async ({ lab, page }) => {
+test('with reduced motion the flows do not move @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?seed=42&lang=en&speed=10');
   await lab.ask((app) => {
@@ -58,7 +58,7 @@ test('with reduced motion the flows do not move', async ({ lab, page }) => {
   }
 });
 
-test('a held message is visible among flows', async ({ lab, page }) => {
+test('a held message is visible among flows @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=10');
   await lab.leader();
   await lab.type('stop');

@@ -88,7 +88,7 @@ test('bookmarks are part of a link, and survive a damaged end of it @details', a
   await other.close();
 });
 
-test('a paused page does no work while the branches or the statistics are open', async ({ lab, page }) => {
+test('a paused page does no work while the branches or the statistics are open @details', async ({ lab, page }) => {
   await three(lab);
   await page.evaluate(() => {
     const counter = Object.assign(window, { callbacks: 0 });

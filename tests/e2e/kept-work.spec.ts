@@ -231,7 +231,8 @@ for (const [name, work] of Object.entries(WORK)) {
     await expect.poll(versions).toEqual([1, 2]);
   });
 
-  test(`${name}: a tab that opens later does not overwrite it`, async ({ context, address }) => {
+  const tag = ['a run', 'a figure', 'a text in Build'].includes(name) ? '' : ' @details';
+  test(`${name}: a tab that opens later does not overwrite it${tag}`, async ({ context, address }) => {
     const tabs: Page[] = [];
     for (const version of [1, 2]) {
       const tab = await opened(context, address + work.url);

@@ -52,7 +52,7 @@ test('Tab reaches everything and leaves everything', async ({ lab, page }) => {
   expect(seen).toContain('BODY');
 });
 
-test('single keys play, step and open the help, but not while typing or with a modifier', async ({
+test('single keys play, step and open the help, but not while typing or with a modifier @details', async ({
   lab,
   page,
 }) => {
@@ -81,7 +81,7 @@ test('single keys play, step and open the help, but not while typing or with a m
   await expect(page.getByTestId('console-input')).toHaveValue('k?. ');
 });
 
-test('Tab completes in the console only when there is something to complete', async ({
+test('Tab completes in the console only when there is something to complete @details', async ({
   lab,
   page,
 }) => {
@@ -101,7 +101,7 @@ test('Tab completes in the console only when there is something to complete', as
   await expect(input).not.toBeFocused();
 });
 
-test('the console remembers the lines typed', async ({ lab, page }) => {
+test('the console remembers the lines typed @details', async ({ lab, page }) => {
   await lab.open();
   await lab.type('crash 1');
   await lab.type('restart 1');
@@ -116,7 +116,7 @@ test('the console remembers the lines typed', async ({ lab, page }) => {
   await expect(input).toHaveValue('draft');
 });
 
-test('when paused, messages can be reached and read', async ({ lab, page }) => {
+test('when paused, messages can be reached and read @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await page.getByTestId('play').click();

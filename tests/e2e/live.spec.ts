@@ -47,7 +47,7 @@ test('a dropped node is the five servers: a value survives its leader @tools @jo
   expect(troubles).toEqual([]);
 });
 
-test('the header says when the code has stopped', async ({ page }) => {
+test('the header says when the code has stopped @details', async ({ page }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(NODE.replace('step(line) {', 'step(line) { if (line.start?.includes("boom")) line.no.such;'));
@@ -137,7 +137,10 @@ test('a broken promise leads to its finding and back, and the next build gets th
   await expect(other.headline).toContainText('A property is violated');
 });
 
-test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phone', async ({ page, troubles }) => {
+test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phone @details', async ({
+  page,
+  troubles,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const live = new LivePage(page);
   await live.open('&scenario=split-vote', 'zh-CN');
@@ -178,7 +181,7 @@ test('the reader plays on from a step of the hunt’s finding @details', async (
   await expect(live.screen.locator('[data-status=crashed]')).toHaveCount(0);
 });
 
-test('the entrance shows the way for a failed test on a laptop without scrolling', async ({ page }) => {
+test('the entrance shows the way for a failed test on a laptop without scrolling @details', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await new LivePage(page).open();
   await expect(page.getByTestId('own-sample')).toBeInViewport({ ratio: 1 });

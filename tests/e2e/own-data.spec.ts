@@ -78,7 +78,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
       expect(await problems(page)).toEqual([]);
     });
 
-    test('a followed request keeps its command, and no column moves', async ({ lab, page }) => {
+    test('a followed request keeps its command, and no column moves @details', async ({ lab, page }) => {
       await withData(lab, [...ORDINARY_LINES.slice(1, 6), 'isolate 4', ORDINARY_LINES[0]!, 'put motto Onward']);
       await page.getByTestId('store-follow').click();
       const next = page.getByTestId('next-caption');
@@ -100,7 +100,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
 test.describe('on a phone', () => {
   test.use({ viewport: WINDOWS.phone, hasTouch: true });
 
-  test('both entries of a duplicate show their command', async ({ lab, page }) => {
+  test('both entries of a duplicate show their command @details', async ({ lab, page }) => {
     await lab.open('?seed=12&follow=write&lang=en');
     await page.getByTestId('what-if').click();
     await page.getByTestId('what-if-duplicate').click();
@@ -108,7 +108,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.is-opened .cell.command', { hasText: 'x+=' })).toHaveText(['x+=!', 'x+=!']);
   });
 
-  test('of two long entries, the one that the headline speaks of keeps its command', async ({ lab, page }) => {
+  test('of two long entries, the one that the headline speaks of keeps its command @details', async ({ lab, page }) => {
     await withData(lab);
     await page.getByTestId('store-follow').click();
     await page.getByTestId('what-if').click();
@@ -118,7 +118,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.is-opened [data-index="19"]')).toContainText(/\+=,mal/);
   });
 
-  test('the notice about the past covers no client, and View leads to a panel', async ({ lab, page }) => {
+  test('the notice about the past covers no client, and View leads to a panel @details', async ({ lab, page }) => {
     await withData(lab, ORDINARY_LINES.slice(0, 2));
     await lab.ask((app) => app.seek(app.time - 100));
     const notice = (await page.getByTestId('past').boundingBox())!;
@@ -129,7 +129,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a highlighted row is tinted, all entries have one size and even padding, and the legend has their colours', async ({
+test('a highlighted row is tinted, all entries have one size and even padding, and the legend has their colours @details', async ({
   lab,
   page,
 }) => {
@@ -151,7 +151,10 @@ test('a highlighted row is tinted, all entries have one size and even padding, a
   expect(new Set(paddings).size).toBe(1);
 });
 
-test('with nine servers, 50 clients and 1,000 keys, every server shows the key in use', async ({ lab, page }) => {
+test('with nine servers, 50 clients and 1,000 keys, every server shows the key in use @details', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize(WINDOWS.laptop);
   await lab.open('?seed=12&at=600&servers=9&clients=50&lang=en');
   await lab.ask((app) => {
@@ -163,7 +166,7 @@ test('with nine servers, 50 clients and 1,000 keys, every server shows the key i
   expect(await unreadable(rowTexts(lab))).toEqual([]);
 });
 
-test('keys of eight letters leave room for three entries and three values', async ({ lab, page }) => {
+test('keys of eight letters leave room for three entries and three values @details', async ({ lab, page }) => {
   await page.setViewportSize(WINDOWS.laptop);
   const pairs = ['username Washington', 'country Madagascar', 'language Portuguese'];
   await withData(
@@ -174,7 +177,7 @@ test('keys of eight letters leave room for three entries and three values', asyn
     await expect(page.locator('[data-row]').getByText(text, { exact: true })).toHaveCount(5);
 });
 
-test('on a phone, each station draws the entry that it names, and no state is cut', async ({ lab, page }) => {
+test('on a phone, each station draws the entry that it names, and no state is cut @details', async ({ lab, page }) => {
   await page.setViewportSize(WINDOWS.phone);
   await withData(lab, ORDINARY_LINES.slice(0, 1));
   await page.getByTestId('store-follow').click();

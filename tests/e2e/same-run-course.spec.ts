@@ -152,14 +152,14 @@ test('a challenge in an iframe outlasts a reload of its host', async ({ page, ba
   expect(await shown()).toEqual(next);
 });
 
-test('a new seed leaves a challenge', async ({ lab, page }) => {
+test('a new seed leaves a challenge @details', async ({ lab, page }) => {
   await lab.open('?challenge=two-leaders&lang=en');
   await applySettings(page, { seed: 'new' });
   await expect(page.locator('kvraft-challenge')).toBeHidden();
   await expect(page).toHaveURL(/seed=/);
 });
 
-test('closing a challenge offers the work in the scenario before it', async ({ lab, page }) => {
+test('closing a challenge offers the work in the scenario before it @details', async ({ lab, page }) => {
   await lab.open('?scenario=lost-reply&view=page&at=600&lang=en');
   await put(page, 'mine', '1');
   const work = await momentOf(page);
@@ -171,7 +171,7 @@ test('closing a challenge offers the work in the scenario before it', async ({ l
   await expect.poll(() => momentOf(page)).toEqual(work);
 });
 
-test('Follow avoids a key that the scenario writes later', async ({ lab, page }) => {
+test('Follow avoids a key that the scenario writes later @details', async ({ lab, page }) => {
   await lab.open('?scenario=lost-reply&view=page&at=1&lang=en');
   await page.getByTestId('store-follow').click();
   await expect(page).toHaveURL(/follow=/);
@@ -186,7 +186,10 @@ for (const [from, query] of Object.entries({
   slides: 'scenario=figure-8',
   'a challenge': 'challenge=two-leaders',
 })) {
-  test(`a bug that is switched on from ${from} gives a working cluster with that one bug`, async ({ lab, page }) => {
+  test(`a bug that is switched on from ${from} gives a working cluster with that one bug @details`, async ({
+    lab,
+    page,
+  }) => {
     await lab.open(`?${query}&lang=en`);
     const topic = await lab.topic('elections');
     await expect.soft(page.getByRole('switch', { checked: true })).toHaveCount(0);
@@ -220,7 +223,7 @@ test.describe('Experiment', () => {
     await expect(page.getByTestId('promises')).toContainText('violated');
   });
 
-  test('offers the last experiment of the lesson, if the reader has acted in it', async ({ lab, page }) => {
+  test('offers the last experiment of the lesson, if the reader has acted in it @details', async ({ lab, page }) => {
     await lab.open('?lesson=replication&step=3&lang=en');
     const again = async () => {
       await page.getByTestId('back-to-steps').click();
@@ -237,7 +240,7 @@ test.describe('Experiment', () => {
     await expect.poll(() => momentOf(page)).toEqual(work);
   });
 
-  test("does not pass the lesson's missing no-op on to a new run as a bug", async ({ lab, page }) => {
+  test("does not pass the lesson's missing no-op on to a new run as a bug @details", async ({ lab, page }) => {
     await lab.open('?lesson=replication&step=3&lang=en');
     await page.getByTestId('experiment').click();
     await expect(page.getByTestId('way-back')).toBeVisible();
@@ -246,7 +249,7 @@ test.describe('Experiment', () => {
     await expect(page.getByTestId('broken')).toBeHidden();
   });
 
-  test('has a link that leads its receiver to the step of the lesson', async ({ lab, page, visit }) => {
+  test('has a link that leads its receiver to the step of the lesson @details', async ({ lab, page, visit }) => {
     await lab.open('?lesson=replication&step=3&lang=en');
     await page.getByTestId('experiment').click();
     await expect(page.getByTestId('way-back')).toBeVisible();
@@ -269,7 +272,7 @@ test.describe('a search result in a lesson', () => {
     await expect.poll(() => stepOf(page)).toMatch(/^elections [4-8]$/);
   }
 
-  test('keeps the start of a lesson that the reader has not taken', async ({ lab, page }) => {
+  test('keeps the start of a lesson that the reader has not taken @details', async ({ lab, page }) => {
     await lab.open('?seed=12&lang=en');
     await openResult(page);
     await lab.open('?lesson=replication&lang=en');
@@ -282,7 +285,7 @@ test.describe('a search result in a lesson', () => {
     await expect.poll(() => stepOf(page)).toBe('elections 1');
   });
 
-  test('has the step of the reader behind Back', async ({ lab, page }) => {
+  test('has the step of the reader behind Back @details', async ({ lab, page }) => {
     await lab.open('?lesson=elections&lang=en');
     while ((await stepOf(page)) !== 'elections 2') await page.getByTestId('next-caption').click();
     await openResult(page);
@@ -291,7 +294,7 @@ test.describe('a search result in a lesson', () => {
   });
 });
 
-test('Share names the chosen one of two slides with the same time', async ({ lab, page, visit }) => {
+test('Share names the chosen one of two slides with the same time @details', async ({ lab, page, visit }) => {
   await lab.open('?lang=en');
   await press(page, 'More');
   await press(page, 'Make a figure');

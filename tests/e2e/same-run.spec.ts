@@ -119,7 +119,7 @@ test.describe('a file', () => {
   });
 });
 
-test('the address bar follows the client and the value in the form', async ({ page, visit }) => {
+test('the address bar follows the client and the value in the form @details', async ({ page, visit }) => {
   await page.goto(`./${RUN}`);
   await started(page);
   await page.locator('kvraft-app').evaluate((app: KvraftApp) => app.pause());
@@ -196,7 +196,7 @@ test.describe('a received run', () => {
     });
   }
 
-  test('has the settings of a plain run, and Apply starts it without any actions', async ({ page, visit }) => {
+  test('has the settings of a plain run, and Apply starts it without any actions @details', async ({ page, visit }) => {
     await threePuts(page);
     const reader = await visit(await sharedLink(page));
     await put(reader, 'mine', 'precious');
@@ -225,7 +225,7 @@ test.describe('Follow', () => {
     return title;
   }
 
-  test('takes the latest request after a reload, and that of a sender', async ({ page, visit }) => {
+  test('takes the latest request after a reload, and that of a sender @details', async ({ page, visit }) => {
     await threePuts(page);
     const reader = await visit(await sharedLink(page));
     await reload(page);
@@ -236,7 +236,7 @@ test.describe('Follow', () => {
     }
   });
 
-  test('has its station in the address after Back and Forward', async ({ lab, page }) => {
+  test('has its station in the address after Back and Forward @details', async ({ lab, page }) => {
     await lab.open(RUN);
     await put(page, 'sky', 'rain');
     await followAndPlay(page);
@@ -259,7 +259,7 @@ test.describe('Follow', () => {
     }
   });
 
-  test('takes the latest request of a new branch', async ({ page }) => {
+  test('takes the latest request of a new branch @details', async ({ page }) => {
     await threePuts(page);
     await goTo(page, 850);
     await actBy(page.getByTestId('act-crash'));
@@ -270,7 +270,7 @@ test.describe('Follow', () => {
   });
 });
 
-test('Enter in unchanged Settings keeps the run', async ({ page }) => {
+test('Enter in unchanged Settings keeps the run @details', async ({ page }) => {
   await threePuts(page);
   const mine = await wholeRunOf(page);
   await openSheet(page, 'settings');
@@ -282,7 +282,7 @@ test('Enter in unchanged Settings keeps the run', async ({ page }) => {
 });
 
 test.describe('Repair all', () => {
-  test('repairs a slow link and a link that loses messages', async ({ lab, page }) => {
+  test('repairs a slow link and a link that loses messages @details', async ({ lab, page }) => {
     await lab.open(RUN);
     const repair = page.getByTestId('act-repair');
     /** The most virtual ms that a message needs, and the number of lost ones, during the next two seconds. */
@@ -311,7 +311,7 @@ test.describe('Repair all', () => {
     }
   });
 
-  test('keeps a loss from Settings', async ({ lab, page }) => {
+  test('keeps a loss from Settings @details', async ({ lab, page }) => {
     await lab.open(`${RUN}&network.loss=20`);
     const loss = () => lab.ask((app) => app.renderRoot.querySelector<KvraftShare>('kvraft-share')!.act.seen().run.loss);
     const set = await loss();
@@ -374,7 +374,7 @@ test.describe('what replaces a run says so, and the way back outlasts a reload:'
     });
   }
 
-  test('Begin again in a challenge', async ({ lab, page }) => {
+  test('Begin again in a challenge @details', async ({ lab, page }) => {
     await lab.open('?challenge=two-leaders&at=3000&lang=en');
     await isolateLeader(page);
     await goTo(page, 3200);
@@ -422,7 +422,7 @@ test.describe('a large run', () => {
   });
 });
 
-test('a run that was saved at 0 ms opens there, with its whole time line', async ({ page, visit }) => {
+test('a run that was saved at 0 ms opens there, with its whole time line @details', async ({ page, visit }) => {
   await threePuts(page);
   await goTo(page, 0);
   const byFile = await visit('./');

@@ -46,12 +46,12 @@ test('in the whole page, a scenario goes from caption to caption by buttons, key
   await expect(line).toContainText('1 of 8');
 });
 
-test('a caption that the scenario does not have is reported', async ({ lab, page }) => {
+test('a caption that the scenario does not have is reported @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-7&lang=en&caption=9');
   await expect(page.getByText(/caption=9/)).toBeVisible();
 });
 
-test('no word of the time line is under its handle', async ({ lab, page }) => {
+test('no word of the time line is under its handle @details', async ({ lab, page }) => {
   await still(lab);
   const word = page.getByTestId('mark-word').first();
   const box = (await word.boundingBox())!;

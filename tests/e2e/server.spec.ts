@@ -386,7 +386,7 @@ test('a command that is refused while following says why, until the next station
   await expect(page.locator('kvraft-headline')).not.toContainText('an hour');
 });
 
-test('an outcome begins at its cause, leads on to the next, and leaves the reader’s run as it was', async ({
+test('an outcome begins at its cause, leads on to the next, and leaves the reader’s run as it was @details', async ({
   lab,
   page,
 }) => {
@@ -417,7 +417,7 @@ test('an outcome begins at its cause, leads on to the next, and leaves the reade
   expect(await actions()).toBe(own);
 });
 
-test('an outcome outlasts Space, a reload and Forward, and a lesson opened from it leads home', async ({
+test('an outcome outlasts Space, a reload and Forward, and a lesson opened from it leads home @details', async ({
   lab,
   page,
 }) => {

@@ -68,7 +68,7 @@ test('the tag shows the same run at the same moment on another page @journey', a
   expect(await stateOf(page)).toEqual(moment);
 });
 
-test('tag and frame show the panels, the key and the headline that their author saw', async ({ lab, page }) => {
+test('tag and frame show the panels, the key and the headline that their author saw @details', async ({ lab, page }) => {
   await lab.open('?seed=12&lang=en&at=300');
   await lab.ask((app) => {
     for (const line of ['put sea blue', 'put sky rain', 'isolate 5', 'append sky bow']) {
@@ -93,7 +93,7 @@ test('tag and frame show the panels, the key and the headline that their author 
   }
 });
 
-test('Share pauses the run and names one moment; the run goes on when it closes', async ({ lab, page }) => {
+test('Share pauses the run and names one moment; the run goes on when it closes @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await share(page);
   expect(await lab.ask((app) => app.playing)).toBe(false);
@@ -136,7 +136,7 @@ for (const [lang, play] of [['en', 'Play'], ['zh-CN', '播放']] as const) {
   });
 }
 
-test("a host without the element's script gives no broken file, and the sheet says why", async ({ lab, page }) => {
+test("a host without the element's script gives no broken file, and the sheet says why @details", async ({ lab, page }) => {
   await page.route('**/kvraft-lab.standalone.js', (route) => route.fulfill({ contentType: 'text/html', body: '<p>Home' }));
   await lab.open('?seed=42&lang=en');
   await share(page);
@@ -144,7 +144,7 @@ test("a host without the element's script gives no broken file, and the sheet sa
   await expect(page.getByTestId('html-said')).toContainText('embed/kvraft-lab.standalone.js, which could not be loaded');
 });
 
-test('on a local address the code names the published page or this one, and says which', async ({ lab, page }) => {
+test('on a local address the code names the published page or this one, and says which @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en');
   await lab.ask((app) => app.pause());
   await share(page);
@@ -199,7 +199,7 @@ test('the link and the file of an untouched scenario contain the scenario', asyn
   expect(file.steps.length).toBeGreaterThan(5);
 });
 
-test('codes can be copied', async ({ lab, page, context }) => {
+test('codes can be copied @details', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => app.pause());
@@ -210,7 +210,7 @@ test('codes can be copied', async ({ lab, page, context }) => {
   expect(copied).toBe(await page.getByTestId('code').inputValue());
 });
 
-test('a QR reader gets the address of the run, and the code can fill the screen', async ({ lab, page }) => {
+test('a QR reader gets the address of the run, and the code can fill the screen @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -244,7 +244,7 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
   await screenshot(page, 'share');
 });
 
-test('a run that is too long for a QR code says so', async ({ lab, page }) => {
+test('a run that is too long for a QR code says so @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -265,7 +265,7 @@ async function saved(page: Page, button: string): Promise<{ name: string; bytes:
   return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
 }
 
-test('the cluster is saved as a self-contained picture, in its colours', async ({ lab, page }) => {
+test('the cluster is saved as a self-contained picture, in its colours @details', async ({ lab, page }) => {
   // Otherwise the leader's colour may still be fading in.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?seed=42&lang=en&theme=dark');
@@ -314,7 +314,7 @@ test('the cluster is saved as a self-contained picture, in its colours', async (
   expect(there).toEqual(here);
 });
 
-test('a film of the cluster has the requested length, and moves', async ({ lab, page }) => {
+test('a film of the cluster has the requested length, and moves @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await share(page);
   await page.getByTestId('film-seconds').fill('2');
@@ -345,7 +345,7 @@ test('a film of the cluster has the requested length, and moves', async ({ lab, 
   expect(differ.seconds).toBeGreaterThan(1);
 });
 
-test('a film can be stopped', async ({ lab, page }) => {
+test('a film can be stopped @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=zh-CN');
   await share(page);
   await page.getByTestId('film-seconds').fill('600');

@@ -113,7 +113,7 @@ function dropHistory(page: Page): Promise<void> {
   }, HISTORY);
 }
 
-test('the page works without the tools, and work that needs them continues when they are built', async ({
+test('the page works without the tools, and work that needs them continues when they are built @details', async ({
   start,
   lab,
   page,

@@ -36,7 +36,7 @@ test('a step is plain SVG, with any text and with the rows that scroll on the sc
   await expect(page.locator('kvraft-pseudo, [data-replaced]')).toHaveCount(0);
 });
 
-test('the picture of an open server has its layers', async ({ lab, page }) => {
+test('the picture of an open server has its layers @details', async ({ lab, page }) => {
   const keys = 'abcdefgh'.split('');
   const puts = keys.map((key, i) => ({ at: 1000 + 100 * i, do: `put ${key} 1` }));
   const file = { ...SCENARIO, steps: [...puts, { at: 2000, say: 'Full.', show: { panel: 'server' } }] };
@@ -54,7 +54,7 @@ test('the picture of an open server has its layers', async ({ lab, page }) => {
   expect(text).toMatch(/KVServer.*request8,OK.*Persisterterm1·entries1–9/);
 });
 
-test('the lines of a saved step stay apart and inside the picture, in a wider font', async ({ lab, page }) => {
+test('the lines of a saved step stay apart and inside the picture, in a wider font @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await lab.open('?scenario=leader-crash&caption=4&lang=en');
   await expect(page.getByTestId('label').first()).toBeVisible();
@@ -77,7 +77,7 @@ test('the lines of a saved step stay apart and inside the picture, in a wider fo
   expect(faults).toEqual([]);
 });
 
-test('the picture of a run without slides has its logs and values beside the ring', async ({ lab, page }) => {
+test('the picture of a run without slides has its logs and values beside the ring @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => app.seek(700));
   await page.getByRole('button', { name: 'Put', exact: true }).click();

@@ -59,7 +59,7 @@ for (const [name, size] of SIZES) {
   });
 }
 
-test('the dare is won by mouse and leads to the lesson on disks; the introduction leads to a plain write', async ({
+test('the dare is won by mouse and leads to the lesson on disks; the introduction leads to a plain write @details', async ({
   lab,
   page,
 }) => {
@@ -90,7 +90,7 @@ test('the dare is won by mouse and leads to the lesson on disks; the introductio
   await expect(page).toHaveURL(/lesson=disks/);
 });
 
-test('typing in the form fires no key of the page, and Enter puts unless it ends a composition', async ({
+test('typing in the form fires no key of the page, and Enter puts unless it ends a composition @details', async ({
   lab,
   page,
 }) => {
@@ -138,7 +138,7 @@ test('the form says why a request waits or is refused', async ({ lab, page }) =>
   await expect(page.locator('kvraft-store-form')).toHaveCount(0);
 });
 
-test('every key can be chosen, for the rows, the form and the menu of a client; long values keep their end', async ({
+test('every key can be chosen, for the rows, the form and the menu of a client; long values keep their end @details', async ({
   lab,
   page,
 }) => {

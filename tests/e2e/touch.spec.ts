@@ -53,7 +53,7 @@ test.beforeEach(async ({ lab }) => {
   await lab.page.evaluate('scrollTo(0, 0)');
 });
 
-test('a menu stays open after a tap that follows a scroll, and closes with the next scroll', async ({ lab, page }) => {
+test('a menu stays open after a tap that follows a scroll, and closes with the next scroll @details', async ({ lab, page }) => {
   await lab.server(2).evaluate(async (server) => {
     scrollTo(0, 20);
     server.dispatchEvent(new MouseEvent('click', { bubbles: true, composed: true }));
@@ -83,7 +83,7 @@ test('a long press opens the menu of a server, and lifting the finger chooses no
   await expect(lab.server(2)).toHaveAttribute('data-status', 'crashed');
 });
 
-test('a long press beside a link opens its menu, which cuts both directions at once', async ({ lab, page }) => {
+test('a long press beside a link opens its menu, which cuts both directions at once @details', async ({ lab, page }) => {
   const finger = await Finger.of(page);
   const [one, two] = [await centre(lab, 1), await centre(lab, 2)];
   const middle = between(one, two);
@@ -108,7 +108,7 @@ test('a long press beside a link opens its menu, which cuts both directions at o
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('a long press on a message in flight opens its menu and pauses time', async ({ lab, page }) => {
+test('a long press on a message in flight opens its menu and pauses time @details', async ({ lab, page }) => {
   const finger = await Finger.of(page);
   await lab.ask((app) => app.run('speed 1/100'));
   const menu = page.getByTestId('message-menu');
@@ -141,7 +141,7 @@ test('a long press on a message in flight opens its menu and pauses time', async
   await nothingMarked(page);
 });
 
-test('a long press opens the menu of a client', async ({ page }) => {
+test('a long press opens the menu of a client @details', async ({ page }) => {
   const finger = await Finger.of(page);
   const box = (await page.locator('[data-client="1"] .client-body').boundingBox())!;
   await finger.down({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
@@ -150,7 +150,7 @@ test('a long press opens the menu of a client', async ({ page }) => {
   await expect(page.getByTestId('client-menu')).toBeVisible();
 });
 
-test('a loop around two servers that are not neighbours separates them from the others', async ({
+test('a loop around two servers that are not neighbours separates them from the others @details', async ({
   lab,
   page,
 }) => {
@@ -172,7 +172,7 @@ test('a loop around two servers that are not neighbours separates them from the 
   await expect(page.locator('.stroke')).toHaveCount(0);
 });
 
-test('a server can be dragged to another side, away from all, and back', async ({ lab, page }) => {
+test('a server can be dragged to another side, away from all, and back @details', async ({ lab, page }) => {
   const finger = await Finger.of(page);
   const carry = async (id: number, to: Point, told: string | RegExp): Promise<void> => {
     const from = await centre(lab, id);
@@ -215,7 +215,7 @@ test('a tap opens and closes a menu, and a tap elsewhere clears the selection @j
   await expect(page.locator(LEADER)).toBeVisible();
 });
 
-test('a tap beside the menu closes it, a tap inside does not', async ({ page }) => {
+test('a tap beside the menu closes it, a tap inside does not @details', async ({ page }) => {
   const menu = page.locator('#more-menu');
   await page.getByTestId('more').tap();
   await menu.getByTestId('theme').tap();

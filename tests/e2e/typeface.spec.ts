@@ -11,7 +11,7 @@ const loadedFaces = (page: Page) =>
       .join(),
   );
 
-test('the page takes input without its typeface, and keeps its layout when that arrives', async ({ page }) => {
+test('the page takes input without its typeface, and keeps its layout when that arrives @details', async ({ page }) => {
   const { promise: allowed, resolve: allow } = withResolver();
   await page.route('**/*.woff2', (route) => allowed.then(() => route.continue()));
   await page.goto('?seed=42&at=900&lang=en', { waitUntil: 'commit' });

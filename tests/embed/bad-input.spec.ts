@@ -90,7 +90,7 @@ for (const [lang, texts] of [
     },
   ],
 ] as const) {
-  test.describe(lang, () => {
+  test.describe(lang === 'en' ? lang : `${lang} @details`, () => {
     test.beforeEach(async ({ page }) => {
       await page.addInitScript((language) => {
         const name = (): void => {

@@ -96,7 +96,7 @@ test('it opens at a moment, and plays until another one', async ({ notes, page }
   await expect.poll(() => notes.ask((figure) => figure.time, '#own')).toBeGreaterThan(640);
 });
 
-test('while it stands it asks for no frames', async ({ notes, page }) => {
+test('while it stands it asks for no frames @details', async ({ notes, page }) => {
   await keepBusy(page);
   await notes.open(PLAIN);
   await notes.ready();
@@ -105,7 +105,7 @@ test('while it stands it asks for no frames', async ({ notes, page }) => {
   expect(await framesRequested(page)).toBe(0);
 });
 
-test('an eager one is ready before it is near; a language of its own is heeded', async ({ notes, page }) => {
+test('an eager one is ready before it is near; a language of its own is heeded @details', async ({ notes, page }) => {
   await keepBusy(page);
   await notes.open('many/index.html');
   await page.evaluate(() => {
@@ -247,7 +247,7 @@ test('it is exported as a file, a link, a picture and traces; the link opens the
   expect(there).toEqual({ time: 1500, hash: out.hash, playing: false });
 });
 
-test('the link in its corner names the scenario and the moment', async ({ notes, page }) => {
+test('the link in its corner names the scenario and the moment @details', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready();
   await notes.ask((figure) => figure.seek(9000));
@@ -273,7 +273,7 @@ test('keys act in the figure only when it has the focus', async ({ notes, page }
   await expect.poll(() => notes.ask((figure) => figure.time, '#own')).toBeGreaterThan(before);
 });
 
-test('what is typed into its console is nothing to the keys of the page', async ({ notes, page }) => {
+test('what is typed into its console is nothing to the keys of the page @details', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready('#own');
   await page.evaluate(() => {
@@ -305,7 +305,7 @@ test('language and light are those of the text around it, also when they change'
   await expect(root).toHaveAttribute('data-scheme', 'light');
 });
 
-test('a run without clients offers no write', async ({ notes, page }) => {
+test('a run without clients offers no write @details', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready();
   const offers = page.locator(FIGURE).getByTestId('try').getByRole('button');
@@ -319,7 +319,7 @@ test('a run without clients offers no write', async ({ notes, page }) => {
   await expect(offers.nth(1)).toHaveText('Write a value');
 });
 
-test('how large letters are around it is nothing to its measures', async ({ notes, page }) => {
+test('how large letters are around it is nothing to its measures @details', async ({ notes, page }) => {
   // The notes have 62.5 % of the usual size at their root, as mdBook has.
   await notes.open(PLAIN);
   await notes.ready();
@@ -446,7 +446,7 @@ test('out of sight time stands, and no frame is asked for', async ({ notes, page
   await expect.poll(() => notes.ask((figure) => figure.time, '#f1')).toBeGreaterThan(time);
 });
 
-test('a figure that keeps the focus out of sight plays only when it is seen again', async ({ notes, page }) => {
+test('a figure that keeps the focus out of sight plays only when it is seen again @details', async ({ notes, page }) => {
   await keepBusy(page);
   await notes.open('many/index.html');
   await page.locator('#f1').scrollIntoViewIfNeeded();
@@ -505,7 +505,7 @@ test('two copies of its script are one element', async ({ notes, page }) => {
   expect(await notes.ask((figure) => figure.submit('put x 1').then(({ result }) => result))).toBe('OK');
 });
 
-test('behind what is folded it loads when that is opened, in a shadow root as well', async ({ notes, page }) => {
+test('behind what is folded it loads when that is opened, in a shadow root as well @details', async ({ notes, page }) => {
   await notes.open('bad/index.html');
   await page.evaluate(() => {
     const here = document.querySelector('#here') as HTMLElement;
@@ -570,7 +570,7 @@ test('without any server, by one classic script', async ({ notes, page }) => {
 /** Nothing is wider than the window: a column of notes at several widths, in both lights and languages. */
 for (const width of [320, 390, 640, 900]) {
   for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']] as const) {
-    test(`in ${width} px, ${theme}, ${lang}`, async ({ notes, page }) => {
+    test(`in ${width} px, ${theme}, ${lang}${width === 390 ? '' : ' @details'}`, async ({ notes, page }) => {
       await page.setViewportSize({ width, height: 900 });
       await notes.open(PLAIN);
       await page.evaluate(([light, language]) => {

@@ -42,7 +42,7 @@ for (const lines of [['scenario: leader-crash'], ['follow: write'], ['lesson: re
   });
 }
 
-test('a run keeps its letters, Space after a click, and Escape in a menu', async ({ page }) => {
+test('a run keeps its letters, Space after a click, and Escape in a menu @details', async ({ page }) => {
   await showMarkdown(page, block('servers: 3'));
   await page.getByTestId('all-controls').click();
   await expectKept(page, 'Space', 'k', '.', 'e');
@@ -53,7 +53,7 @@ test('a run keeps its letters, Space after a click, and Escape in a menu', async
   expect(await heard(page, 'Escape')).toEqual(WITHOUT_TEXT);
 });
 
-test('a plain figure keeps the keys that open an answer or scroll its picture', async ({ page }) => {
+test('a plain figure keeps the keys that open an answer or scroll its picture @details', async ({ page }) => {
   await showMarkdown(page, block('ask: election', `S1: ${'1 '.repeat(40)}`));
   await page.locator('summary').focus();
   await expectKept(page, 'Space');
@@ -65,7 +65,7 @@ test('a plain figure keeps the keys that open an answer or scroll its picture', 
   await expectKept(page, 'ArrowRight');
 });
 
-test('the table of tests keeps the keys of its rows', async ({ page }) => {
+test('the table of tests keeps the keys of its rows @details', async ({ page }) => {
   await showMarkdown(page, block('tests: raft'));
   await page.locator('li[data-test] > button').first().focus();
   await expectKept(page, 'ArrowDown', 'Space');

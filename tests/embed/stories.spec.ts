@@ -50,7 +50,9 @@ for (const [lines, words] of [
   [['scenario: lost-reply', 'step: 3'], '3 of'],
   [['lesson: replication', 'step: 2'], 'How many copies'],
 ] as const)
-  test(`with steps, it fits a laptop and has Next at its lower right: ${lines.join(', ')}`, async ({ page }) => {
+  test(`with steps, it fits a laptop and has Next at its lower right: ${lines.join(', ')} @details`, async ({
+    page,
+  }) => {
     await showMarkdown(page, block(...lines, 'caption: Figure 1.'));
     const figure = page.locator('kvraft-lab');
     await expect(figure.getByText(words).first()).toBeVisible();

@@ -39,7 +39,7 @@ test('the row that is typed as crashed keeps its name, and typed lines mean thos
 });
 
 for (const lang of ['en', 'zh-CN'])
-  test(`no view of a story with letters says S1: ${lang}`, async ({ notes, page }) => {
+  test(`no view of a story with letters says S1: ${lang} @details`, async ({ notes, page }) => {
     const lines = ['timeout a', 'put sky rain', '> One.', 'label a:1 Here.', 'partition a C1 | b c', 'append sky bow'];
     const settings = [`lang: ${lang}`, 'controls: full', 'view: ring server inspector spacetime history console'];
     const later = ['timeout b', 'crash a', 'heal', 'restart a', 'members b c'];
