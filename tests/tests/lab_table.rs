@@ -58,6 +58,7 @@ fn the_table_without_snapshots_is_as_stored() {
 }
 
 #[test]
+#[ignore = "long: it plays each test with each bug"]
 fn the_table_with_snapshots_is_as_stored() {
     is_as_stored(Part::Snapshots);
 }
@@ -69,6 +70,7 @@ fn the_table_of_raft_is_as_stored() {
 
 /// The reliable tests of the service have thirty times as many calls, and no other faults.
 #[test]
+#[ignore = "long: it plays three seeds of each test with each such bug"]
 fn gaps_hide_their_bugs() {
     for row in Row::ALL.iter().filter(|row| row.part() == Part::Raft || row.test.is_unreliable()) {
         for &bug in BugId::ALL.iter().filter(|&&bug| Gap::of(bug, row.part()).is_some()) {

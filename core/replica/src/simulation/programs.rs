@@ -239,6 +239,7 @@ fn table() -> Vec<Row> {
 }
 
 #[test]
+#[ignore = "long: it simulates a cluster for each program"]
 fn each_program_has_its_verdicts() {
     let table = table();
     // The pause before a recheck.
