@@ -83,10 +83,13 @@ for (const [language, window, tag] of [
         await (step.answers === 0 ? main : page.locator(`[data-answer="${presses++ % step.answers}"]`)).click();
       }
       if (id === 'elections') {
+        const offer = page.locator('[data-offer="challenge/split-vote"]');
         await page.goBack();
         await expect(page).toHaveURL(/lesson=replication/);
+        // The address changes before the screen does.
+        await expect(offer).toHaveCount(0);
         await page.goForward();
-        await expect(page.locator('[data-offer="challenge/split-vote"]')).toBeVisible();
+        await expect(offer).toBeVisible();
       }
     }
     expect(faults).toEqual([]);
